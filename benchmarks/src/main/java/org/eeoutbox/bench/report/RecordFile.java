@@ -35,11 +35,10 @@ public record RecordFile(Path file) {
         return new RecordFile(benchmarks.resolve("recorded.json"));
     }
 
-    /** Whether a path means the record. Its two other names keep older commands working. */
+    /** Whether a path means the record. */
     public boolean isNamedBy(Path path) {
         try {
-            return String.valueOf(path.getFileName()).matches("recorded(-quick|-headlines)?\\.json")
-                    && Files.isSameFile(path.resolveSibling("recorded.json"), file);
+            return Files.isSameFile(path, file);
         } catch (IOException noRecordThere) {
             return false;
         }

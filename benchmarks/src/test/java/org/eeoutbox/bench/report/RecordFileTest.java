@@ -28,7 +28,7 @@ class RecordFileTest {
         assertThat(file.baseline("quick").orElseThrow().headline("drain_vs_hand"))
                 .hasValue(4);
         assertThat(Files.readString(file.file())).doesNotContain("second");
-        assertThat(file.isNamedBy(directory.resolve("./recorded-quick.json"))).isTrue();
+        assertThat(file.isNamedBy(directory.resolve("./recorded.json"))).isTrue();
         assertThat(file.isNamedBy(directory.resolve("other/recorded.json"))).isFalse();
     }
 
