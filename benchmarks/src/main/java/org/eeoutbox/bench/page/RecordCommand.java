@@ -31,7 +31,7 @@ public final class RecordCommand implements Subcommand {
         latency("--only outbox,gruelbox,modulith,debezium --tables latency,rest" + JSON),
         far("--distance 1ms --only outbox,gruelbox,debezium --tables drain,latency" + JSON),
         application("--tables capture,deployment" + JSON),
-        consumers("consumers --tables defaults,batches,namastack --record");
+        consumers("consumers --tables defaults,local,batches,namastack --record");
 
         private final String command;
 

@@ -89,6 +89,13 @@ public class Billing {
         bill(event);
     }
 
+    /** Through outbox-kafka, on as many threads as a local channel. */
+    @Incoming("own-like-local")
+    @Idempotent("own-like-local")
+    public void ownLikeLocal(OrderPlaced event) {
+        bill(event);
+    }
+
     /** Through outbox-kafka, in batches. */
     @Incoming("own-batched")
     @Idempotent("own-batched")

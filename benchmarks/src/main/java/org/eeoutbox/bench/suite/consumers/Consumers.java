@@ -42,7 +42,8 @@ import picocli.CommandLine.Option;
         compares the servers' CPU time per event. Its tables:
           defaults       local and Kafka consumers on the defaults, and
                          Spring Modulith's listeners
-          local          local delivery on eight threads, like those listeners
+          local          local delivery on eight threads, like those listeners;
+                         with defaults, also a Kafka consumer on eight
           batches        local delivery with batch-size 50 and 1
           kafka-batches  the same from Kafka
           failures       batches with one failing event in a hundred

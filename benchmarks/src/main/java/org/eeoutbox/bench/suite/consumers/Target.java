@@ -7,6 +7,7 @@ import static org.eeoutbox.bench.suite.consumers.Variant.FAILING_BATCHED;
 import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA;
 import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA_BATCHED;
 import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA_DEFAULTS;
+import static org.eeoutbox.bench.suite.consumers.Variant.KAFKA_LIKE_LOCAL;
 import static org.eeoutbox.bench.suite.consumers.Variant.LOCAL;
 import static org.eeoutbox.bench.suite.consumers.Variant.LOCAL_DEFAULTS;
 import static org.eeoutbox.bench.suite.consumers.Variant.MODULITH;
@@ -60,7 +61,8 @@ record Target(String label, Variant subject, Variant baseline, double bound, Lis
             onDefaults("local delivery / Spring Modulith", LOCAL_DEFAULTS, MODULITH, 2),
             onDefaults("from Kafka / local", KAFKA_DEFAULTS, LOCAL_DEFAULTS, 0.8),
             new Target("local delivery / Spring Modulith", LOCAL, MODULITH, 3, List.of("local")),
-            new Target("the same with `batch-size=50`", BATCHED, MODULITH, 8, List.of("local", "batches")),
+            new Target("from Kafka / local", KAFKA_LIKE_LOCAL, LOCAL, 0.8, List.of(DEFAULTS, "local")),
+            new Target("`batch-size=50` / Spring Modulith", BATCHED, MODULITH, 8, List.of("local", "batches")),
             namastack("an inbox on both sides", LOCAL, NAMASTACK_WITH_INBOX),
             namastack("an inbox on neither side", WITHOUT_INBOX, NAMASTACK),
             namastack("an inbox in EE Outbox only", LOCAL, NAMASTACK),

@@ -38,8 +38,7 @@ final class TargetRun {
         this.work = work;
         this.rates = report.table(
                 "consumers",
-                "Consuming %s, on %d threads or from Kafka on %d, unless the row says otherwise"
-                        .formatted(work, Variant.LOCAL_THREADS, Variant.KAFKA_THREADS),
+                "Consuming %s, on %d threads unless the row says otherwise".formatted(work, Variant.LOCAL_THREADS),
                 "consumer");
     }
 

@@ -23,8 +23,9 @@ enum Variant {
     FAILING("local, 1% failing", "failing"),
     FAILING_BATCHED("local, 1% failing, `batch-size=50`", "failing-batched"),
     KAFKA_DEFAULTS("Kafka, on the defaults", "own-default"),
-    KAFKA("Kafka", "own"),
-    KAFKA_BATCHED("Kafka, `batch-size=50`", "own-batched");
+    KAFKA_LIKE_LOCAL("EE Outbox, from Kafka", "own-like-local"),
+    KAFKA("Kafka, on 16 threads", "own"),
+    KAFKA_BATCHED("Kafka, on 16 threads, `batch-size=50`", "own-batched");
 
     /** The size of Spring Boot's default executor, on which Modulith's listeners run. */
     static final int LOCAL_THREADS = 8;
@@ -58,7 +59,7 @@ enum Variant {
     }
 
     boolean readsKafka() {
-        return this == KAFKA || this == KAFKA_BATCHED || this == KAFKA_DEFAULTS;
+        return this == KAFKA || this == KAFKA_BATCHED || this == KAFKA_DEFAULTS || this == KAFKA_LIKE_LOCAL;
     }
 
     boolean isLocalChannel() {
@@ -80,7 +81,8 @@ enum Variant {
             configuration.putAll(KafkaFeed.channel(lab, channel, channel, "outbox-kafka"));
         }
         if (!isOnDefaults()) {
-            configuration.put(prefix + "concurrency", Integer.toString(readsKafka() ? KAFKA_THREADS : LOCAL_THREADS));
+            int threads = this == KAFKA || this == KAFKA_BATCHED ? KAFKA_THREADS : LOCAL_THREADS;
+            configuration.put(prefix + "concurrency", Integer.toString(threads));
         }
         if (this == BATCHED || this == FAILING_BATCHED || this == KAFKA_BATCHED) {
             configuration.put(prefix + "batch-size", "50");

@@ -19,6 +19,17 @@ class TargetTest {
     }
 
     @Test
+    void localAndKafkaConsumersAreMeasuredOnTheDefaultsAndOnThePeersThreads() {
+        assertThat(variants("defaults", "local"))
+                .containsExactly(
+                        Variant.MODULITH,
+                        Variant.LOCAL_DEFAULTS,
+                        Variant.LOCAL,
+                        Variant.KAFKA_DEFAULTS,
+                        Variant.KAFKA_LIKE_LOCAL);
+    }
+
+    @Test
     void namastackIsComparedWithEqualAndWithUnequalWork() {
         assertThat(Target.selectedBy(List.of("namastack")))
                 .map(target -> List.of(target.subject(), target.baseline()))
