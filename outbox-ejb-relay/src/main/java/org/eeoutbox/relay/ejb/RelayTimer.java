@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.node.Node;
@@ -27,9 +28,7 @@ import org.eeoutbox.relay.node.Node;
  */
 public abstract class RelayTimer {
 
-    private record Task(Runnable work, Duration interval) {}
-
-    private final Map<String, Task> tasks = new ConcurrentHashMap<>();
+    private final Map<String, TimedWork> tasks = new ConcurrentHashMap<>();
     private final EarlyStop earlyStop = new EarlyStop();
 
     @Inject
@@ -78,21 +77,13 @@ public abstract class RelayTimer {
                 new DroppedThreads(threads == null ? unnamedThreads : threads, System::nanoTime),
                 contexts == null ? unnamedContexts : contexts);
         running.holdConsumers();
-        node = running.start(plan, beans, host, new ServerTimers(host));
+        ServerTimers serverTimers = new ServerTimers(host);
+        node = running.start(plan, beans, host, serverTimers);
+        tasks.values().forEach(task -> serverTimers.standInWhileLate(node, task));
         hooks.whenStarted(running::releaseConsumers);
         health.report(node::status);
         Executor inApplication = host.parts();
         earlyStop.register(timers, () -> inApplication.execute(node::stop));
-    }
-
-    /** Creates the EJB's timers again. Public, since only a call through the container may use the timer service. */
-    public void restartTimers() {
-        timers.getTimers().forEach(Timer::cancel);
-        tasks.forEach((name, task) -> createTimer(name, Duration.ZERO, task.interval()));
-    }
-
-    private void createTimer(String name, Duration first, Duration interval) {
-        timers.createIntervalTimer(first.toMillis(), interval.toMillis(), new TimerConfig(name, false));
     }
 
     @Timeout
@@ -102,7 +93,7 @@ public abstract class RelayTimer {
             if (hooks.tick(System.nanoTime())) {
                 running.assumeStarted();
             }
-            tasks.get(timer.getInfo()).work().run();
+            tasks.get(timer.getInfo()).timerFired();
         });
     }
 
@@ -123,23 +114,34 @@ public abstract class RelayTimer {
 
         @Override
         public void repeat(String name, Runnable task, Duration first, Duration interval) {
-            tasks.put(name, new Task(task, interval));
-            createTimer(name, first, interval);
+            tasks.put(name, new TimedWork(task, interval, System::nanoTime));
+            timers.createIntervalTimer(first.toMillis(), interval.toMillis(), new TimerConfig(name, false));
+        }
+
+        @Override
+        public void repeatReport(Node started, Duration first, Duration interval) {
+            repeatOnOwnThread(started, started::report, () -> true, first, interval);
+        }
+
+        /** Servers also hold timers back until the application has started, which is no reason to stand in. */
+        void standInWhileLate(Node started, TimedWork task) {
+            Runnable standIn = () -> {
+                if (running.hasApplicationStarted()) {
+                    task.runUnlessRunning();
+                }
+            };
+            repeatOnOwnThread(started, standIn, task::isTimerLate, task.interval(), task.interval());
         }
 
         /** Like the EJB's timers, it pauses while the server is suspended. */
-        @Override
-        public void repeatReport(Node started, Duration first, Duration interval) {
+        private void repeatOnOwnThread(
+                Node started, Runnable task, BooleanSupplier needed, Duration first, Duration interval) {
             Executor inApplication = host.parts();
-            SteadyTimer timer = new SteadyTimer(
-                    () -> {
-                        if (!host.isSuspended()) {
-                            inApplication.execute(started::report);
-                        }
-                    },
-                    () -> inApplication.execute(
-                            () -> beans.select(RelayTimer.class).get().restartTimers()),
-                    System::currentTimeMillis);
+            SteadyTimer timer = new SteadyTimer(() -> {
+                if (needed.getAsBoolean() && !host.isSuspended()) {
+                    inApplication.execute(task);
+                }
+            });
             host.retrying()
                     .newThread(() -> timer.run(first, interval, started::awaitStop))
                     .start();

@@ -111,6 +111,11 @@ public class RunningNode implements RelayStatus {
         applicationStarted = true;
     }
 
+    /** Whether the consumers no longer wait for the application's start. */
+    public synchronized boolean hasApplicationStarted() {
+        return applicationStarted && !held;
+    }
+
     /** Consumers stop before the application's own observers, which may close what they use. The host may have stopped them already. */
     void applicationStopping(
             @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(HookExtension.FIRST) Shutdown event) {

@@ -1,17 +1,11 @@
 package org.eeoutbox.relay.ejb;
 
 import java.time.Duration;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Repeats a task on its thread, whatever the time of day, and notices when the clock is set back. EJB timers wait for a time of day,
- * so they would stand still until the clock has caught up.
- *
- * @param clock the time of day, in milliseconds
- */
+/** Repeats a task on its thread, whatever the time of day. */
 @NullMarked
-record SteadyTimer(Runnable task, Runnable clockWentBack, LongSupplier clock) {
+record SteadyTimer(Runnable task) {
 
     /** Waits, and returns whether the timer has to stop. */
     interface Pause {
@@ -20,13 +14,7 @@ record SteadyTimer(Runnable task, Runnable clockWentBack, LongSupplier clock) {
 
     void run(Duration first, Duration interval, Pause pause) {
         try {
-            long before = clock.getAsLong();
             for (Duration wait = first; !pause.awaitStop(wait); wait = interval) {
-                long now = clock.getAsLong();
-                if (now < before) {
-                    Tick.survive(clockWentBack);
-                }
-                before = now;
                 Tick.survive(task);
             }
         } catch (InterruptedException serverStops) {

@@ -32,6 +32,7 @@ import org.eeoutbox.lab.WildFly;
 import org.eeoutbox.tests.serverdefaults.habits.Audits;
 import org.eeoutbox.tests.serverdefaults.habits.Desk;
 import org.eeoutbox.tests.serverdefaults.habits.FailedCommits;
+import org.eeoutbox.tests.serverdefaults.habits.Overload;
 import org.eeoutbox.tests.serverdefaults.habits.Ticket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,6 +107,24 @@ class HabitsIT {
         check();
     }
 
+    /** Liberty runs EJB timers on the pool of its requests. The limit stands for busy processors, with which that pool does not grow. */
+    @Test
+    void onLibertyWithoutAFreeThread() throws IOException {
+        int threads = 12;
+        server = OpenLiberty.in(directory)
+                .serverXml(Servers.LIBERTY.replace(
+                        "</featureManager>",
+                        "<feature>restfulWS-3.1</feature></featureManager><executor maxThreads='" + threads + "'/>"))
+                .dataSource("jdbc/habits", database.url(), postgres.user(), postgres.password())
+                .deploy(war("jdbc/habits", Overload.class))
+                .start();
+        remindTomorrow();
+
+        assertThat(post("overload?threads=" + threads).statusCode()).isEqualTo(204);
+
+        theReminderArrivesOnceItIsDue();
+    }
+
     /** Reports every case that fails. The clock comes last, since it stays behind. */
     private void check(ThrowingRunnable... more) {
         SoftAssertions.assertSoftly(cases -> {
@@ -176,8 +195,16 @@ class HabitsIT {
         Files.writeString(clock, "-3600");
         await().atMost(TIMEOUT)
                 .until(() -> Long.parseLong(post("time").body()) < System.currentTimeMillis() - 3_000_000);
-        // Only the timers look for rows that other nodes have written, and this one is made due behind the node's back.
+        remindTomorrow();
+        theReminderArrivesOnceItIsDue();
+    }
+
+    private void remindTomorrow() {
         post("remind?id=later&due=" + (System.currentTimeMillis() + 86_400_000));
+    }
+
+    /** Only the heartbeat looks for rows that other nodes have written, and this one is made due behind the node's back. */
+    private void theReminderArrivesOnceItIsDue() {
         await().atMost(TIMEOUT)
                 .pollDelay(Duration.ofSeconds(2))
                 .until(() -> !database.rows(
@@ -218,14 +245,17 @@ class HabitsIT {
         return client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
     }
 
-    private Path war(String dataSource) throws IOException {
-        return War.create(directory.resolve("habits.war"))
+    private Path war(String dataSource, Class<?>... more) throws IOException {
+        War war = War.create(directory.resolve("habits.war"))
                 .withLibrariesOf(Path.of("target/libraries.war"), jar -> true)
                 .withResource("META-INF/persistence.xml", Application.UNIT.formatted(dataSource, ""))
                 .withClass(Audits.class)
                 .withClass(Desk.class)
                 .withClass(FailedCommits.class)
-                .withClass(Ticket.class)
-                .path();
+                .withClass(Ticket.class);
+        for (Class<?> each : more) {
+            war = war.withClass(each);
+        }
+        return war.path();
     }
 }

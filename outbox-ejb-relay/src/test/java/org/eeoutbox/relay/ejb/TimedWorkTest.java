@@ -1,0 +1,63 @@
+package org.eeoutbox.relay.ejb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class TimedWorkTest {
+
+    private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 1);
+    private final AtomicInteger runs = new AtomicInteger();
+    private Runnable duringRun = () -> {};
+    private final TimedWork work = new TimedWork(
+            () -> {
+                runs.incrementAndGet();
+                duringRun.run();
+            },
+            Duration.ofSeconds(1),
+            now::get);
+
+    @Test
+    void aTimerIsLateFromTwoSecondsAfterItsTimeUntilItFires() {
+        now.addAndGet(Duration.ofSeconds(3).toNanos());
+        assertThat(work.isTimerLate()).isFalse();
+
+        now.incrementAndGet();
+        work.runUnlessRunning();
+        assertThat(work.isTimerLate()).isTrue();
+
+        work.timerFired();
+        assertThat(work.isTimerLate()).isFalse();
+        assertThat(runs).hasValue(2);
+    }
+
+    @Test
+    void theTimerAndAnotherThreadNeverRunTheWorkAtOnce() {
+        duringRun = () -> {
+            duringRun = () -> {};
+            CompletableFuture.runAsync(work::timerFired).join();
+        };
+
+        work.runUnlessRunning();
+
+        assertThat(runs).hasValue(1);
+    }
+
+    @Test
+    void anotherThreadCanRunTheWorkAfterAFailure() {
+        duringRun = () -> {
+            duringRun = () -> {};
+            throw new IllegalStateException("The pool is closed.");
+        };
+        assertThatIllegalStateException().isThrownBy(work::timerFired);
+
+        CompletableFuture.runAsync(work::runUnlessRunning).join();
+
+        assertThat(runs).hasValue(2);
+    }
+}
