@@ -9,6 +9,7 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.UUID;
@@ -85,7 +86,7 @@ public class Effects {
     /** Has no timeout and ignores interrupts, like a careless client. */
     private String ask(String request) {
         // On Payara and JDK 25, InetAddress.getLoopbackAddress() is that of IPv6.
-        try (Socket socket = new Socket("127.0.0.1", port)) {
+        try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
             socket.getOutputStream().write(request.getBytes(UTF_8));
             socket.shutdownOutput();
             String response = new String(socket.getInputStream().readAllBytes(), UTF_8);

@@ -23,7 +23,7 @@ public class Overload {
     @POST
     public void block(@QueryParam("threads") int threads) {
         for (int i = 0; i < threads; i++) {
-            var unused = executor.submit(() -> {
+            var _ = executor.submit(() -> {
                 reminded.await();
                 return null;
             });
