@@ -38,7 +38,8 @@ public final class Arrivals {
             for (ConsumerRecord<byte[], byte[]> found : consumer.poll(POLL)) {
                 last = System.nanoTime();
                 int number = Payloads.number(found.value());
-                if (micros[number] == 0) {
+                // A restarted Debezium may repeat the last events of an earlier, longer round.
+                if (number < micros.length && micros[number] == 0) {
                     micros[number] = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
                     missing--;
                 }
