@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The work of an EJB timer, which another thread may do while that timer is late. Thread-safe.
  *
- * <p>An EJB timer waits for a time of day, so it stands still after the clock is set back. On Open Liberty it also needs a thread of
+ * <p>An EJB timer waits for a time of day, so it is delayed after the clock is set back. On Open Liberty it also needs a thread of
  * the pool that serves requests and polls Kafka, and that pool does not grow while the processors are busy.
  */
 @NullMarked
