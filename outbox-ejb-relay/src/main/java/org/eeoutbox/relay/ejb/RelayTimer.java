@@ -13,6 +13,7 @@ import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -89,12 +90,16 @@ public abstract class RelayTimer {
     @Timeout
     void elapsed(Timer timer) {
         Tick.survive(() -> {
-            startup.replaceIfOverdue(System.nanoTime());
-            if (hooks.tick(System.nanoTime())) {
-                running.assumeStarted();
-            }
+            endOverdueStart();
             tasks.get(timer.getInfo()).timerFired();
         });
+    }
+
+    private void endOverdueStart() {
+        startup.replaceIfOverdue(System.nanoTime());
+        if (hooks.tick(System.nanoTime())) {
+            running.assumeStarted();
+        }
     }
 
     @PreDestroy
@@ -114,7 +119,7 @@ public abstract class RelayTimer {
 
         @Override
         public void repeat(String name, Runnable task, Duration first, Duration interval) {
-            tasks.put(name, new TimedWork(task, interval, System::nanoTime));
+            tasks.put(name, new TimedWork(task, interval, System::nanoTime, InstantSource.system()));
             timers.createIntervalTimer(first.toMillis(), interval.toMillis(), new TimerConfig(name, false));
         }
 
@@ -126,6 +131,9 @@ public abstract class RelayTimer {
         /** Servers also hold timers back until the application has started, which is no reason to stand in. */
         void standInWhileLate(Node started, TimedWork task) {
             Runnable standIn = () -> {
+                if (task.wasClockSetBack()) {
+                    endOverdueStart();
+                }
                 if (running.hasApplicationStarted()) {
                     task.runUnlessRunning();
                 }

@@ -1,6 +1,8 @@
 package org.eeoutbox.relay.ejb;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -20,14 +22,18 @@ final class TimedWork {
     private final Runnable work;
     private final Duration interval;
     private final LongSupplier nanoClock;
+    private final InstantSource timeOfDay;
     private final ReentrantLock running = new ReentrantLock();
     private volatile long firedAt;
+    private volatile Instant dueAt;
 
-    TimedWork(Runnable work, Duration interval, LongSupplier nanoClock) {
+    TimedWork(Runnable work, Duration interval, LongSupplier nanoClock, InstantSource timeOfDay) {
         this.work = work;
         this.interval = interval;
         this.nanoClock = nanoClock;
+        this.timeOfDay = timeOfDay;
         this.firedAt = nanoClock.getAsLong();
+        this.dueAt = timeOfDay.instant().plus(interval);
     }
 
     Duration interval() {
@@ -36,6 +42,7 @@ final class TimedWork {
 
     void timerFired() {
         firedAt = nanoClock.getAsLong();
+        dueAt = timeOfDay.instant().plus(interval);
         runUnlessRunning();
     }
 
@@ -44,6 +51,11 @@ final class TimedWork {
                         .minus(TOLERANCE)
                         .compareTo(interval)
                 > 0;
+    }
+
+    /** Whether the timer is late although the server does not consider it due. */
+    boolean wasClockSetBack() {
+        return isTimerLate() && timeOfDay.instant().isBefore(dueAt);
     }
 
     void runUnlessRunning() {

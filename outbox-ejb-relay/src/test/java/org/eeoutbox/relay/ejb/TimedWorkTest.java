@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class TimedWorkTest {
 
     private final AtomicLong now = new AtomicLong(Long.MAX_VALUE - 1);
+    private final AtomicReference<Instant> timeOfDay = new AtomicReference<>(Instant.EPOCH);
     private final AtomicInteger runs = new AtomicInteger();
     private Runnable duringRun = () -> {};
     private final TimedWork work = new TimedWork(
@@ -20,7 +23,8 @@ class TimedWorkTest {
                 duringRun.run();
             },
             Duration.ofSeconds(1),
-            now::get);
+            now::get,
+            timeOfDay::get);
 
     @Test
     void aTimerIsLateFromTwoSecondsAfterItsTimeUntilItFires() {
@@ -34,6 +38,24 @@ class TimedWorkTest {
         work.timerFired();
         assertThat(work.isTimerLate()).isFalse();
         assertThat(runs).hasValue(2);
+    }
+
+    @Test
+    void aTimerThatTheServerHoldsBackDoesNotMeanThatTheClockWasSetBack() {
+        assertThat(work.wasClockSetBack()).isFalse();
+
+        pass(4, 4);
+        assertThat(work.isTimerLate()).isTrue();
+        assertThat(work.wasClockSetBack()).isFalse();
+
+        work.timerFired();
+        pass(4, 0);
+        assertThat(work.wasClockSetBack()).isTrue();
+    }
+
+    private void pass(int seconds, int secondsOfDay) {
+        now.addAndGet(Duration.ofSeconds(seconds).toNanos());
+        timeOfDay.updateAndGet(time -> time.plusSeconds(secondsOfDay));
     }
 
     @Test

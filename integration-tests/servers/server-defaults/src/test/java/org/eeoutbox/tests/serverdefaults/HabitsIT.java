@@ -30,6 +30,7 @@ import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.lab.WildFly;
 import org.eeoutbox.tests.serverdefaults.habits.Audits;
+import org.eeoutbox.tests.serverdefaults.habits.CorrectedClock;
 import org.eeoutbox.tests.serverdefaults.habits.Desk;
 import org.eeoutbox.tests.serverdefaults.habits.FailedCommits;
 import org.eeoutbox.tests.serverdefaults.habits.Overload;
@@ -83,16 +84,28 @@ class HabitsIT {
 
     @Test
     void onPayara() throws IOException {
+        startPayara();
+        check();
+    }
+
+    @Test
+    void onPayaraWithTheClockSetBackDuringTheStart() throws IOException {
+        startPayara(CorrectedClock.class);
+
+        assertThat(server.logText()).contains("OUTBOX-397");
+        assertThat(post("open?id=second").statusCode()).isEqualTo(200);
+    }
+
+    private void startPayara(Class<?>... more) throws IOException {
         PayaraMicroBuilder builder = PayaraMicro.builder();
         fakeTime().forEach(builder::environment);
         server = builder.quickStart()
                 .directory(directory)
                 .library(postgres.product().driverJar())
                 .jdbcResource(JdbcResource.of("jdbc/habits", postgres).with("URL", database.url()))
-                .deploy(war("jdbc/habits"))
+                .deploy(war("jdbc/habits", more))
                 .start();
         server.awaitLog(0, " ready in ");
-        check();
     }
 
     @Test
