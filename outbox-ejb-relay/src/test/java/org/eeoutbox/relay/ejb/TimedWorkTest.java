@@ -71,6 +71,15 @@ class TimedWorkTest {
     }
 
     @Test
+    void anotherThreadCanRunTheWorkAfterTheTimer() {
+        work.timerFired();
+
+        CompletableFuture.runAsync(work::runUnlessRunning).join();
+
+        assertThat(runs).hasValue(2);
+    }
+
+    @Test
     void anotherThreadCanRunTheWorkAfterAFailure() {
         duringRun = () -> {
             duringRun = () -> {};
