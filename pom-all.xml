@@ -15,7 +15,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.compiler.release>${build.java.release}</maven.compiler.release>
   </properties>
 
   <modules>

@@ -14,8 +14,6 @@
   <description>Tests on Payara Micro 7, Payara Server and GlassFish, and of examples/enterprise on four servers.</description>
 
   <properties>
-    <!-- Its classes are also deployed to GlassFish 7.0, which does not run on Java 25. -->
-    <build.java.release>17</build.java.release>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 

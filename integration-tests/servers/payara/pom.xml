@@ -18,7 +18,6 @@
     <opentelemetry.version>${opentelemetry.oldest.version}</opentelemetry.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.compiler.release>${build.java.release}</maven.compiler.release>
     <it.server>payara</it.server>
   </properties>
 

@@ -14,8 +14,6 @@
   <description>The quickstart with outbox-starter-local, built against the working tree, and its baseline for bin/bench.</description>
 
   <properties>
-    <!-- Its classes are also deployed to TomEE 10.0.0-M2, which does not run on Java 25. -->
-    <build.java.release>17</build.java.release>
     <quickstart>${project.basedir}/../../../examples/quickstart</quickstart>
     <lint.sources>${quickstart}/src/main/java,${project.build.sourceDirectory}</lint.sources>
   </properties>

@@ -14,8 +14,6 @@
   <description>Checks the quickstart, the published artifacts and the documentation.</description>
 
   <properties>
-    <!-- Its classes are also deployed to GlassFish 7.0, which does not run on Java 25. -->
-    <build.java.release>17</build.java.release>
     <automatic.module.name>org.eeoutbox.tests.quickstart</automatic.module.name>
     <quickstart>${project.basedir}/../../../examples/quickstart</quickstart>
   </properties>

@@ -14,7 +14,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.compiler.release>${build.java.release}</maven.compiler.release>
     <maven.install.skip>true</maven.install.skip>
   </properties>
 

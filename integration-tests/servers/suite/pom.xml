@@ -15,7 +15,6 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests</automatic.module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <maven.compiler.release>${build.java.release}</maven.compiler.release>
     <nullaway.severity>OFF</nullaway.severity>
   </properties>
 

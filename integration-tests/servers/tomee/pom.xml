@@ -13,8 +13,6 @@
   <description>Runs the quickstart on the embedded TomEE, which the tests download with the poms in src/test/maven.</description>
 
   <properties>
-    <!-- Its classes are also deployed to TomEE 10.0.0-M2, which does not run on Java 25. -->
-    <build.java.release>17</build.java.release>
     <automatic.module.name>org.eeoutbox.tests.tomee</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
   </properties>
