@@ -53,6 +53,7 @@ public final class ApplicationFiles {
     }
 
     /** Lists a file's archive or folder; nothing for a kind of URL that does not allow it. */
+    @SuppressWarnings("deprecation") // A server's URL may have characters that a URI refuses, such as a space.
     private static List<String> neighbours(URL file) {
         try {
             int archiveEnd = file.getPath().indexOf("!/");

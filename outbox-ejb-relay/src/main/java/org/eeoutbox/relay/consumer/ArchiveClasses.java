@@ -66,6 +66,7 @@ record ArchiveClasses(Class<?> member, String root) {
     /**
      * Searches the class files of a URL that opens as a zip stream, as a folder of WildFly's virtual file system does.
      */
+    @SuppressWarnings("deprecation") // A server's URL may have characters that a URI refuses, such as a space.
     private List<String> inStream(String text) throws IOException {
         List<String> names = new ArrayList<>();
         try (InputStream in = new URL(root).openStream()) {

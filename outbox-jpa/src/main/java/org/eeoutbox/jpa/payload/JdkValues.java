@@ -90,9 +90,9 @@ final class JdkValues {
         return locale(json.asJsonObject());
     }
 
-    /** Only the constructor takes ill-formed parts, and only the builder a script. Extensions are not published. */
+    /** Only {@code Locale.of} takes ill-formed parts, and only the builder a script. Extensions are not published. */
     private static Locale locale(JsonObject json) {
-        Locale plain = new Locale(text(json, "language"), text(json, "country"), text(json, "variant"));
+        Locale plain = Locale.of(text(json, "language"), text(json, "country"), text(json, "variant"));
         String script = json.getString("script", "");
         return script.isEmpty()
                 ? plain
