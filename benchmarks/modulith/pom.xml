@@ -14,6 +14,7 @@
 
   <properties>
     <automatic.module.name>org.eeoutbox.bench.modulith</automatic.module.name>
+    <!-- The newest whose JDBC and Kafka starters resolve. -->
     <modulith.version>2.1.1</modulith.version>
     <spring-boot.version>4.1.1</spring-boot.version>
     <!-- Spring brings what it brings; nothing of it reaches the product. -->

@@ -15,7 +15,8 @@
   <properties>
     <automatic.module.name>org.eeoutbox.bench.namastack</automatic.module.name>
     <namastack.version>1.6.0</namastack.version>
-    <spring-boot.version>4.0.10</spring-boot.version>
+    <!-- The line that this namastack is built for. -->
+    <spring-boot.version>4.0.11</spring-boot.version>
     <!-- Spring brings what it brings; nothing of it reaches the product. -->
     <enforcer.skip>true</enforcer.skip>
     <maven.install.skip>true</maven.install.skip>

@@ -16,10 +16,8 @@
     <automatic.module.name>org.eeoutbox.bench.peers</automatic.module.name>
     <!-- the newest that Maven Central has -->
     <gruelbox.version>4.2.268</gruelbox.version>
-    <debezium.version>3.7.1.Final</debezium.version>
-    <!-- Change it together with Debezium, whose Kafka Connect uses internals of the client. -->
-    <kafka.version>4.3.1</kafka.version>
-    <hikari.version>5.1.0</hikari.version>
+    <debezium.version>3.8.0.Final</debezium.version>
+    <hikari.version>7.1.0</hikari.version>
     <!-- The peers bring what they bring; nothing of it reaches the product. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>

@@ -128,14 +128,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <!-- A private class of the last release implements a type that has become internal. -->
-        <configuration>
-          <parameter>
-            <ignoreMissingClassesByRegularExpressions>
-              <ignoreMissingClassesByRegularExpression>org.eeoutbox.spi.broker.SendBatch</ignoreMissingClassesByRegularExpression>
-            </ignoreMissingClassesByRegularExpressions>
-          </parameter>
-        </configuration>
       </plugin>
     </plugins>
   </build>

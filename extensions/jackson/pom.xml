@@ -63,15 +63,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <!-- The break that the changelog's upgrade steps list, and a method of an internal interface. -->
-        <configuration>
-          <parameter>
-            <excludes combine.children="append">
-              <exclude>@java.lang.Deprecated</exclude>
-              <exclude>org.eeoutbox.jackson.JacksonPayloads#compare(byte[],java.lang.reflect.Type)</exclude>
-            </excludes>
-          </parameter>
-        </configuration>
       </plugin>
     </plugins>
   </build>

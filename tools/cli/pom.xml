@@ -86,7 +86,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- for the runbook's test, which captures events -->
+      <!-- That of Jakarta EE 10, for the runbook's test, which captures events. -->
       <groupId>jakarta.persistence</groupId>
       <artifactId>jakarta.persistence-api</artifactId>
       <version>3.1.0</version>

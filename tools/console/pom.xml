@@ -102,6 +102,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- The line with the Servlet 6.0 of Jakarta EE 10. -->
       <groupId>org.apache.tomcat.embed</groupId>
       <artifactId>tomcat-embed-core</artifactId>
       <version>10.1.63</version>

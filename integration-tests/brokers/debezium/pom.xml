@@ -15,9 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.debezium</automatic.module.name>
     <maven.install.skip>true</maven.install.skip>
-    <debezium.version>3.7.1.Final</debezium.version>
-    <!-- This Debezium brings Kafka Connect 4.3, which needs a client of its own version. -->
-    <kafka.version>4.3.1</kafka.version>
+    <debezium.version>3.8.0.Final</debezium.version>
   </properties>
 
   <dependencies>
@@ -76,10 +74,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- what this Debezium is made for -->
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.11</version>
       <scope>test</scope>
     </dependency>
     <dependency>

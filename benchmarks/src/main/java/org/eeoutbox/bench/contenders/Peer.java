@@ -29,7 +29,7 @@ public final class Peer implements Writing {
                     "peers",
                     "org.eeoutbox.bench.peers.PeerMain",
                     1,
-                    "Debezium Engine 3.7.1 with the Outbox Event Router, pgoutput, poll.interval.ms=10; its rows stay"),
+                    "Debezium Engine 3.8.0 with the Outbox Event Router, pgoutput, poll.interval.ms=10; its rows stay"),
             "debezium-large",
             new Setup(
                     "peers",

@@ -13,7 +13,7 @@ public final class ConfigApi {
             "The outbox needs MicroProfile Config, which the server does not provide to this application. ";
     private static final String FIX =
             "On Open Liberty, add <feature>mpConfig-3.1</feature> to server.xml. On a server that has"
-                    + " none, add the dependency io.smallrye.config:smallrye-config-core:3.15.1 to the application.";
+                    + " none, add the dependency io.smallrye.config:smallrye-config-core:4.3.1 to the application.";
 
     private static final String ONLY_THE_API =
             " The application sees the API, but no implementation. If the server has one, give"
