@@ -43,13 +43,13 @@ abstract class MigrationContract extends UpgradedTables {
         return Stream.concat(Stream.of(new Dump(Release.FIRST, "", 1)), Dump.recorded().stream());
     }
 
-    /** No release has written the newest version yet. */
     @Test
     void everyReleasedSchemaVersionHasADump() throws Exception {
         load(new Dump(Release.THIRTEENTH, "untried"));
 
         assertThat(dumps().map(Dump::schemaVersion))
-                .hasSameElementsAs(IntStream.range(1, latestVersion()).boxed().toList());
+                .hasSameElementsAs(
+                        IntStream.rangeClosed(1, latestVersion()).boxed().toList());
     }
 
     @ParameterizedTest

@@ -18,7 +18,8 @@ enum Release {
     TENTH("6c7e4910", 9),
     ELEVENTH("528b2640", 10),
     TWELFTH("5704a4af", 10),
-    THIRTEENTH("cf358d619", 10);
+    THIRTEENTH("cf358d619", 10),
+    FOURTEENTH("5d10e40fd", 11);
 
     final String commit;
     final int schemaVersion;

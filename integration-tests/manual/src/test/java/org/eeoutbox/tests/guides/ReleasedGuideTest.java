@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the tests of the last release's guide, unchanged and with its settings, with today's test kit. */
 class ReleasedGuideTest {
-    private static final Path SOURCES = Guide.CHECKOUT.resolve("compatibility/apps/release-13/guide/src");
+    private static final Path SOURCES = Guide.CHECKOUT.resolve("compatibility/apps/release-14/guide/src");
 
     /** Where the guide's contract test looks. */
     private static final Path CONTRACT = Path.of("outbox-contract.json");

@@ -65,10 +65,7 @@ final class MixedCluster {
 
     static final String BOTH = "both";
 
-    private static final String LAST_RELEASE = "cf358d619";
-
-    /** Without this line, release 13 has the defaults of release 1. */
-    private static final String OLD_CONFIG = "outbox.defaults=5\n";
+    private static final String LAST_RELEASE = "5d10e40fd";
 
     private static final String UNIT = """
             <persistence xmlns="https://jakarta.ee/xml/ns/persistence" version="3.0">
@@ -140,7 +137,7 @@ final class MixedCluster {
                 .withClass(ParcelApi.class)
                 .withClass(Payments.class)
                 .withResource("META-INF/persistence.xml", UNIT)
-                .withResource(GettingStarted.CONFIG, node == Node.NEW ? config : config + OLD_CONFIG);
+                .withResource(GettingStarted.CONFIG, config);
         server.deploy(war.path());
     }
 

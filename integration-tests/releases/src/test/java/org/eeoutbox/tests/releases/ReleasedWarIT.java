@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.eeoutbox.lab.JdbcResource;
-import org.eeoutbox.lab.Jdks;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.PayaraMicro;
 import org.eeoutbox.lab.Postgres;
@@ -26,10 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The examples as the last release compiled and configured them, with today's jars. They log no warning, as on that release.
- * Payara Micro runs on Java 17, as that release's manual has it.
  */
 class ReleasedWarIT {
-    private static final Path APPS = GettingStarted.CHECKOUT.resolve("compatibility/apps/release-13");
+    private static final Path APPS = GettingStarted.CHECKOUT.resolve("compatibility/apps/release-14");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -63,7 +61,6 @@ class ReleasedWarIT {
     void theQuickstartDeliversToItsTypedConsumer() throws Exception {
         War war = recorded("shop").withLibrariesOf(GettingStarted.WAR, jar -> true);
         try (PayaraMicro server = PayaraMicro.builder()
-                .jdk(Jdks.oldest())
                 .quickStart()
                 .directory(directory.resolve("shop"))
                 .deploy(war.path(), "/shop")
@@ -121,7 +118,6 @@ class ReleasedWarIT {
                         jar -> jar.matches(
                                 "(outbox-kafka|outbox-connector-support|kafka-clients|slf4j|lz4|snappy|zstd).*"));
         return PayaraMicro.builder()
-                .jdk(Jdks.oldest())
                 .quickStart()
                 .directory(directory.resolve(name))
                 .library(postgres.product().driverJar())

@@ -13,7 +13,7 @@ class QuarkusReleasedExampleIT {
 
     @Test
     void anOrderIsBilledWithoutAWarning() throws IOException {
-        String output = QuarkusProject.copyOf(Checkout.root().resolve("compatibility/apps/release-13/quarkus"))
+        String output = QuarkusProject.copyOf(Checkout.root().resolve("compatibility/apps/release-14/quarkus"))
                 .maven("verify");
 
         assertThat(output).contains("Tests run: 3, Failures: 0, Errors: 0");

@@ -1,0 +1,1 @@
+../release-12/moved.sed

@@ -1,0 +1,1 @@
+../../../release-5/requests/META-INF/persistence.xml
