@@ -27,7 +27,7 @@ public record CurrentDelivery(
         CallOutcome outcome,
         Optional<UUID> request) {
 
-    private static final ThreadLocal<CurrentDelivery> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<CurrentDelivery> CURRENT = ScopedValue.newInstance();
 
     /**
      * Finds the consumer's implementation.
@@ -46,12 +46,11 @@ public record CurrentDelivery(
      * @throws Exception whatever the invocation throws
      */
     public @Nullable Object call(Callable<@Nullable Object> invocation) throws Exception {
-        CURRENT.set(this);
-        try {
-            return invocation.call();
-        } finally {
-            CURRENT.remove();
-        }
+        return ScopedValue.where(CURRENT, this).call(invocation::call);
+    }
+
+    private static Optional<CurrentDelivery> current() {
+        return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }
 
     /**
@@ -60,7 +59,7 @@ public record CurrentDelivery(
      * @return true also in whatever that consumer calls
      */
     public static boolean exists() {
-        return CURRENT.get() != null;
+        return CURRENT.isBound();
     }
 
     /**
@@ -71,7 +70,7 @@ public record CurrentDelivery(
      */
     @SuppressWarnings("ReferenceEquality") // Another class may compare only ids.
     public static Optional<CurrentDelivery> handling(Object event) {
-        return Optional.ofNullable(CURRENT.get())
+        return current()
                 .filter(call -> event == call.payload || (event instanceof Record && event.equals(call.payload)));
     }
 
@@ -81,8 +80,7 @@ public record CurrentDelivery(
      * @return whether it is calling a consumer that has Fault Tolerance's {@code @Fallback}
      */
     public static boolean hasFallback() {
-        CurrentDelivery call = CURRENT.get();
-        return call != null && call.signature.hasFaultTolerance("Fallback");
+        return CURRENT.isBound() && CURRENT.get().signature.hasFaultTolerance("Fallback");
     }
 
     /**
@@ -91,8 +89,7 @@ public record CurrentDelivery(
      * @return whether this thread's call has reached the inbox, but not yet the method
      */
     public static boolean isCheckingInbox() {
-        CurrentDelivery call = CURRENT.get();
-        return call != null && call.outcome.isIgnored();
+        return CURRENT.isBound() && CURRENT.get().outcome.isIgnored();
     }
 
     /**
@@ -101,7 +98,7 @@ public record CurrentDelivery(
      * @return the setting, also within any code that the consumer calls
      */
     public static Optional<AbortPolicy> abortPolicy() {
-        return Optional.ofNullable(CURRENT.get()).flatMap(call -> call.outcome.abortPolicy());
+        return current().flatMap(call -> call.outcome.abortPolicy());
     }
 
     /**
@@ -111,7 +108,7 @@ public record CurrentDelivery(
      * @return empty unless the delivery engine is calling that very method of that bean on this thread
      */
     public static Optional<CurrentDelivery> of(InvocationContext call) {
-        return Optional.ofNullable(CURRENT.get())
+        return current()
                 .filter(delivery -> delivery.signature.beanClass().isInstance(call.getTarget())
                         && delivery.signature.matches(call.getMethod()));
     }

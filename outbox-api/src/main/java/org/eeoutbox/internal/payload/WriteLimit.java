@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class WriteLimit {
 
-    private static final ThreadLocal<@Nullable WriteLimit> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<WriteLimit> CURRENT = ScopedValue.newInstance();
 
     private final long most;
 
@@ -38,19 +38,15 @@ public final class WriteLimit {
      * @return what the work returns
      */
     public static <T> T during(long most, Supplier<T> work, Function<String, RuntimeException> refusal) {
-        WriteLimit outer = CURRENT.get();
         WriteLimit limit = new WriteLimit(most);
-        CURRENT.set(limit);
         try {
-            T result = work.get();
+            T result = ScopedValue.where(CURRENT, limit).call(work::get);
             limit.throwIfExceeded(refusal);
             return result;
         } catch (RuntimeException e) {
             // Libraries wrap a buffer's exception, or replace it when they close their generator.
             limit.throwIfExceeded(refusal);
             throw e;
-        } finally {
-            CURRENT.set(outer);
         }
     }
 
@@ -66,8 +62,7 @@ public final class WriteLimit {
      * @return one that has no limit outside {@link #during}
      */
     public static ByteArrayOutputStream newBytes() {
-        WriteLimit limit = CURRENT.get();
-        return limit == null ? new ByteArrayOutputStream() : limit.new Bytes();
+        return CURRENT.isBound() ? CURRENT.get().new Bytes() : new ByteArrayOutputStream();
     }
 
     /**
@@ -76,8 +71,7 @@ public final class WriteLimit {
      * @return one whose {@code toString} has its content, and that has no limit outside {@link #during}
      */
     public static Writer newText() {
-        WriteLimit limit = CURRENT.get();
-        return limit == null ? new StringWriter() : limit.new Text();
+        return CURRENT.isBound() ? CURRENT.get().new Text() : new StringWriter();
     }
 
     private void check(long size, Object buffer) {

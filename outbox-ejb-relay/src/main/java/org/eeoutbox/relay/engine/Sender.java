@@ -321,15 +321,17 @@ final class Sender {
             send.pipeline.stop().forEach(this::abort);
         }
         Failures failures = relay.failures();
-        if (result instanceof Refused nack) {
-            relay.listeners().tell(each -> each.failed(send.event, nack.cause()));
-            Trouble trouble = failures.sort(send.event, nack.cause());
-            blame(send, trouble, nack.cause(), timedOut, last -> failures.attempt(send.claimed, nack.cause(), last));
-        } else if (result instanceof Decided decided) {
-            send.decision = decided;
-            store(send, extended(decided, send.batch));
-        } else {
-            abort(send);
+        switch (result) {
+            case Refused(Throwable cause) -> {
+                relay.listeners().tell(each -> each.failed(send.event, cause));
+                Trouble trouble = failures.sort(send.event, cause);
+                blame(send, trouble, cause, timedOut, last -> failures.attempt(send.claimed, cause, last));
+            }
+            case Decided decided -> {
+                send.decision = decided;
+                store(send, extended(decided, send.batch));
+            }
+            case SendResult.Aborted _, Acked _ -> abort(send);
         }
     }
 

@@ -144,19 +144,21 @@ final class LogStream implements AutoCloseable {
 
     private void take(Message message, Handover handover)
             throws SQLException, MalformedMessageException, LogTroubleException {
-        if (message instanceof Message.Insert insert) {
-            insert(insert, handover);
-        } else if (message instanceof Message.Begin begin) {
-            committedAt = begin.committedAt();
-            events.clear();
-            bytes = 0;
-        } else if (message instanceof Message.Commit commit) {
-            if (!events.isEmpty()) {
-                handOver(true, handover);
+        switch (message) {
+            case Message.Insert insert -> insert(insert, handover);
+            case Message.Begin begin -> {
+                committedAt = begin.committedAt();
+                events.clear();
+                bytes = 0;
             }
-            receiver.taken(commit.endLsn());
-        } else if (message instanceof Message.Relation relation) {
-            rows = relation.id() == table ? new EventRows(relation) : rows;
+            case Message.Commit commit -> {
+                if (!events.isEmpty()) {
+                    handOver(true, handover);
+                }
+                receiver.taken(commit.endLsn());
+            }
+            case Message.Relation relation -> rows = relation.id() == table ? new EventRows(relation) : rows;
+            case Message.Other _ -> {}
         }
     }
 

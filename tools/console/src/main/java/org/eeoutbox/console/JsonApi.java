@@ -16,14 +16,14 @@ record JsonApi(Backend backend, Exchange exchange) implements Frontend {
             exchange.write(200, JSON, Resources.text(path));
             return;
         }
-        ConsoleRoute route = ConsoleRoute.at(path);
-        if (route instanceof Query query) {
-            exchange.allow("GET", "HEAD");
-            Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(query);
-            Parameters routed = query == Query.SEARCH ? Search.inTenantsStore(backend, in) : in;
-            send(200, JSON, new Queries(backend.in(backend.storeFor(routed))).run(query, in));
-        } else {
-            act((OperatorAction) route);
+        switch (ConsoleRoute.at(path)) {
+            case Query query -> {
+                exchange.allow("GET", "HEAD");
+                Parameters in = new Parameters(RequestReader.query(exchange.request)).checkedFor(query);
+                Parameters routed = query == Query.SEARCH ? Search.inTenantsStore(backend, in) : in;
+                send(200, JSON, new Queries(backend.in(backend.storeFor(routed))).run(query, in));
+            }
+            case OperatorAction action -> act(action);
         }
     }
 

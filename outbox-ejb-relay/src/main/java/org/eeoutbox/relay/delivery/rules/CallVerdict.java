@@ -11,13 +11,12 @@ public sealed interface CallVerdict {
 
     /** The failure that a verdict contains, including a conflict or lost connection after which the call is repeated. */
     static Optional<Failure> failureOf(CallVerdict verdict) {
-        if (verdict instanceof Conflict conflict) {
-            return Optional.of(conflict.otherwise());
-        }
-        if (verdict instanceof LostConnection lost) {
-            return Optional.of(lost.otherwise());
-        }
-        return verdict instanceof Failure failure ? Optional.of(failure) : Optional.empty();
+        return switch (verdict) {
+            case Failure failure -> Optional.of(failure);
+            case Conflict(Failure otherwise) -> Optional.of(otherwise);
+            case LostConnection(Failure otherwise) -> Optional.of(otherwise);
+            case Done _, Abandoned _, NotCalled _ -> Optional.empty();
+        };
     }
 
     /** The consumer has processed the event, has a parked copy of it, or does not need it. */

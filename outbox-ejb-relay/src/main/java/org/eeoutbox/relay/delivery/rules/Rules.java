@@ -100,30 +100,26 @@ public record Rules(EventOrigin source, OnFailure onFailure, RetryPolicy policy,
 
     /** Chooses the action that follows a verdict. This includes whether the event is parked. */
     NextAction decide(CallVerdict verdict, AttemptCounts counts) {
-        if (verdict instanceof Failure failure) {
-            return afterFailure(failure, counts);
-        }
-        if (verdict instanceof CallVerdict.Conflict conflict) {
-            return counts.repeats() < CONFLICT_REPEATS
-                    ? plain(REPEAT, counts)
-                    : afterFailure(conflict.otherwise(), counts);
-        }
-        if (verdict instanceof CallVerdict.LostConnection lost) {
-            return counts.repeats() == 0 ? plain(REPEAT, counts) : afterFailure(lost.otherwise(), counts);
-        }
-        if (verdict instanceof CallVerdict.NotCalled reason) {
-            return switch (reason) {
-                case QUEUE_DRAINS ->
-                    counts.queueWaits() < MAX_QUEUE_WAITS
-                            ? postpone(FIRST_QUEUE_WAIT.multipliedBy(1L << counts.queueWaits()), counts)
-                            : plain(PARK, counts);
-                case QUEUE_IS_BLOCKED, DIVERTED -> plain(PARK, counts);
-                case PAUSED -> parks() ? plain(PARK, counts) : postpone(Duration.ofSeconds(1), counts);
-                case STILL_CALLED, HELD_BACK -> postpone(Duration.ofSeconds(1), counts);
-                case STORE_FOUND, DEFERRED -> postpone(Duration.ZERO, counts);
-            };
-        }
-        return plain(verdict instanceof CallVerdict.Done ? ACK : RELEASE, counts);
+        return switch (verdict) {
+            case CallVerdict.Done _ -> plain(ACK, counts);
+            case CallVerdict.Abandoned _ -> plain(RELEASE, counts);
+            case Failure failure -> afterFailure(failure, counts);
+            case CallVerdict.Conflict(Failure otherwise) ->
+                counts.repeats() < CONFLICT_REPEATS ? plain(REPEAT, counts) : afterFailure(otherwise, counts);
+            case CallVerdict.LostConnection(Failure otherwise) ->
+                counts.repeats() == 0 ? plain(REPEAT, counts) : afterFailure(otherwise, counts);
+            case CallVerdict.NotCalled reason ->
+                switch (reason) {
+                    case QUEUE_DRAINS ->
+                        counts.queueWaits() < MAX_QUEUE_WAITS
+                                ? postpone(FIRST_QUEUE_WAIT.multipliedBy(1L << counts.queueWaits()), counts)
+                                : plain(PARK, counts);
+                    case QUEUE_IS_BLOCKED, DIVERTED -> plain(PARK, counts);
+                    case PAUSED -> parks() ? plain(PARK, counts) : postpone(Duration.ofSeconds(1), counts);
+                    case STILL_CALLED, HELD_BACK -> postpone(Duration.ofSeconds(1), counts);
+                    case STORE_FOUND, DEFERRED -> postpone(Duration.ZERO, counts);
+                };
+        };
     }
 
     private NextAction afterFailure(Failure failure, AttemptCounts counts) {

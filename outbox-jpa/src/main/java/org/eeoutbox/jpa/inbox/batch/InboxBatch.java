@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InboxBatch implements SharedTransaction, Synchronization {
 
-    private static final ThreadLocal<InboxBatch> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<InboxBatch> CURRENT = ScopedValue.newInstance();
 
     private final TransactionSynchronizationRegistry registry;
     private final EntityManager em;
@@ -91,7 +91,7 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
 
     /** The batch in whose transaction this thread is calling a consumer. */
     public static Optional<InboxBatch> current() {
-        return Optional.ofNullable(CURRENT.get()).filter(InboxBatch::isCurrent);
+        return CURRENT.isBound() ? Optional.of(CURRENT.get()).filter(InboxBatch::isCurrent) : Optional.empty();
     }
 
     /**
@@ -102,22 +102,8 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
         try {
             registry.putResource(InboxBatch.class, this);
             registry.registerInterposedSynchronization(this);
-            CURRENT.set(this);
-            declined = !calls.test(this);
-            if (!declined) {
-                // A batch never accepts an aborted transaction, because the abort has also undone the other calls'
-                // writes.
-                new CommitProof(
-                                registry,
-                                consumer,
-                                new AbortPolicy(Setting.INBOX_ABORTED_TRANSACTION.key(consumer), false),
-                                null)
-                        .require();
-                registry.registerInterposedSynchronization(new LastStep());
-                committing = true;
-            }
+            ScopedValue.where(CURRENT, this).run(() -> callAndProve(calls));
         } finally {
-            CURRENT.remove();
             if (!committing) {
                 connection.release();
                 if (registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
@@ -126,6 +112,22 @@ public final class InboxBatch implements SharedTransaction, Synchronization {
             }
         }
         return committing;
+    }
+
+    private void callAndProve(Predicate<SharedTransaction> calls) {
+        declined = !calls.test(this);
+        if (!declined) {
+            // A batch never accepts an aborted transaction, because the abort has also undone the other calls'
+            // writes.
+            new CommitProof(
+                            registry,
+                            consumer,
+                            new AbortPolicy(Setting.INBOX_ABORTED_TRANSACTION.key(consumer), false),
+                            null)
+                    .require();
+            registry.registerInterposedSynchronization(new LastStep());
+            committing = true;
+        }
     }
 
     /** Whether the code that ran the batch's calls has requested a rollback, by returning false. */

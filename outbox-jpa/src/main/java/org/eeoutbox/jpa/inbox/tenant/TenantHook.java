@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 public class TenantHook {
 
     /** Set while the thread runs a consumer that was not called by the delivery engine. */
-    private static final ThreadLocal<Boolean> CONSUMING = new ThreadLocal<>();
+    private static final ScopedValue<Boolean> CONSUMING = ScopedValue.newInstance();
 
     /**
      * Set while the thread runs the application's {@link Tenants} bean. Prevents recursion if that bean is an EJB or
      * calls one.
      */
-    private static final ThreadLocal<Boolean> IN_BEAN = new ThreadLocal<>();
+    private static final ScopedValue<Boolean> IN_BEAN = ScopedValue.newInstance();
 
     @Inject
     private HostModule host;
@@ -51,7 +51,7 @@ public class TenantHook {
 
     /** Calls {@link Tenants#afterBegin} if the thread is running a consumer, at most once per transaction. */
     void intercept() {
-        if ((CurrentDelivery.exists() || CONSUMING.get() != null) && IN_BEAN.get() == null) {
+        if ((CurrentDelivery.exists() || CONSUMING.isBound()) && !IN_BEAN.isBound()) {
             prepare();
         }
     }
@@ -128,15 +128,7 @@ public class TenantHook {
     }
 
     private static <T extends @Nullable Object, E extends Exception> T with(
-            ThreadLocal<Boolean> flag, TenantCall.Work<T, E> step) throws E {
-        if (flag.get() != null) {
-            return step.run();
-        }
-        flag.set(true);
-        try {
-            return step.run();
-        } finally {
-            flag.remove();
-        }
+            ScopedValue<Boolean> flag, TenantCall.Work<T, E> step) throws E {
+        return ScopedValue.where(flag, true).call(step::run);
     }
 }
