@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
@@ -80,12 +82,19 @@ public interface DatabaseServer extends AutoCloseable {
         }
     }
 
-    /** The text of roles.sql for a database. */
+    /** The text of roles.sql for a database, without the grants on the tables that an older schema lacks. */
     static String roles(DataSource source) {
         try (Connection connection = source.getConnection()) {
-            return new Scripts(Dialect.of(connection), TableNames.DEFAULT)
-                    .source("roles")
-                    .orElseThrow();
+            Scripts scripts = new Scripts(Dialect.of(connection), TableNames.DEFAULT);
+            String roles = scripts.source("roles").orElseThrow();
+            for (int later = Math.max(scripts.installed(connection), 5) + 1; later <= scripts.latest(); later++) {
+                Matcher table = Pattern.compile("CREATE TABLE (?:IF NOT EXISTS )?(outbox_[a-z_]+)")
+                        .matcher(scripts.source("v" + later).orElseThrow());
+                while (table.find()) {
+                    roles = roles.replaceAll("(?m)^GRANT .* ON " + table.group(1) + "[ ,].*\n", "");
+                }
+            }
+            return roles;
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

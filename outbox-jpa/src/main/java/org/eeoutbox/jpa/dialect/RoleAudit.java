@@ -121,6 +121,6 @@ public final class RoleAudit {
     }
 
     public static boolean isOptional(List<RolePrivilege> privileges) {
-        return privileges.stream().allMatch(RolePrivilege::optional);
+        return privileges.stream().allMatch(privilege -> privilege.feature() != null);
     }
 }

@@ -13,16 +13,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind such as {@code SELECT}
  * @param column {@code null} for the whole table
- * @param optional whether only an optional feature needs it: a grant that depends on the version of the schema or server, or one to read or
- *     insert single columns
  */
 @NullMarked
 public record RolePrivilege(
-        String kind, String relation, @Nullable String column, boolean optional) {
+        String kind, String relation, @Nullable String column) {
 
-    /** A grant that depends on the schema version is indented or quoted. */
-    private static final Pattern GRANT = Pattern.compile("(?m)(?<before>^| |')GRANT (?<kinds>[A-Z, ]+?)"
-            + "(?: \\((?<columns>[\\w, ]+)\\))? ON (?:SEQUENCE )?(?<relations>[\\w, ]+?) TO (?<roles>[\\w, ]+)[;']");
+    private static final Pattern GRANT = Pattern.compile("(?m)^ *GRANT (?<kinds>[A-Z, ]+?)"
+            + "(?: \\((?<columns>[\\w, ]+)\\))? ON (?:SEQUENCE )?(?<relations>[\\w, ]+?) TO (?<roles>[\\w, ]+);");
 
     /** What a script grants to a role, such as {@code outbox_relay}. */
     static List<RolePrivilege> parse(String script, String role) {
@@ -32,16 +29,13 @@ public record RolePrivilege(
             if (!items(grant.group("roles")).contains(role)) {
                 continue;
             }
-            boolean conditional = !grant.group("before").isEmpty();
             String columns = grant.group("columns");
             for (String relation : items(grant.group("relations"))) {
                 for (String kind : items(grant.group("kinds"))) {
                     if (columns == null) {
-                        privileges.add(new RolePrivilege(kind, relation, null, conditional));
+                        privileges.add(new RolePrivilege(kind, relation, null));
                     } else {
-                        boolean optional = conditional || !kind.equals("UPDATE");
-                        items(columns)
-                                .forEach(each -> privileges.add(new RolePrivilege(kind, relation, each, optional)));
+                        items(columns).forEach(each -> privileges.add(new RolePrivilege(kind, relation, each)));
                     }
                 }
             }
@@ -53,20 +47,24 @@ public record RolePrivilege(
         return List.of(list.split(", *", -1));
     }
 
-    /** The feature that needs an optional privilege. */
+    /** The optional feature that needs this privilege, or {@code null} if the role cannot do without it. */
+    @Nullable
     String feature() {
         if (kind.equals("MAINTAIN")) {
             return "analyzing the tables when a backlog builds up";
         }
+        if (column != null && !kind.equals("UPDATE")) {
+            return relation.equals("outbox_waiting") ? "cancelling a scheduled event" : "reprocessing";
+        }
         return switch (relation) {
+            case "outbox_consumer" -> "reprocessing";
             case "outbox_subscription" -> "pausing a consumer";
             case "outbox_report" -> "the nodes' reports";
             case "outbox_node" -> "tracking the running nodes";
             case "outbox_node_consumer" -> "parking events for the consumers of other nodes";
             case "outbox_call" -> "detecting events that crash a node";
             case "outbox_rollout", "outbox_served" -> "reporting events that a release leaves behind";
-            case "outbox_waiting" -> "cancelling a scheduled event";
-            default -> "reprocessing";
+            default -> null;
         };
     }
 

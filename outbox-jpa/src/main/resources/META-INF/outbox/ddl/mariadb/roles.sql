@@ -44,7 +44,7 @@ GRANT SELECT, DELETE ON outbox_inbox TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_inbox_sequence TO outbox_relay;
 GRANT SELECT, UPDATE, DELETE ON outbox_aggregate TO outbox_relay;
 
--- Parks a consumer's failed events (on-failure=quarantine).
+-- Parks a consumer's failed events.
 GRANT INSERT ON outbox_aggregate TO outbox_relay;
 
 -- Repairs, republishes, discards and replays events. Cannot change or delete audit records.
@@ -75,72 +75,31 @@ GRANT UPDATE (aggregateid, reason, detail) ON outbox_audit TO outbox_eraser;
 GRANT INSERT (channel, shards) ON outbox_channel TO outbox_operator;
 GRANT INSERT (channel, shard) ON outbox_shard TO outbox_operator;
 
--- The table of consumers exists from schema version 6.
-SET @has_consumers = (SELECT COUNT(*) FROM outbox_schema WHERE version = 6);
-SET @next_grant = IF(@has_consumers, 'GRANT SELECT, INSERT, UPDATE ON outbox_consumer TO outbox_relay', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_consumers, 'GRANT SELECT ON outbox_consumer TO outbox_operator', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
+-- For the list of each relay's consumers.
+GRANT SELECT, INSERT, UPDATE ON outbox_consumer TO outbox_relay;
+GRANT SELECT ON outbox_consumer TO outbox_operator;
 
--- For pausing a consumer, from schema version 7.
-SET @has_subscriptions = (SELECT COUNT(*) FROM outbox_schema WHERE version = 7);
-SET @next_grant = IF(@has_subscriptions, 'GRANT SELECT, INSERT, UPDATE ON outbox_subscription TO outbox_relay', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_subscriptions, 'GRANT SELECT, UPDATE ON outbox_subscription TO outbox_operator', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
+-- For pausing a consumer.
+GRANT SELECT, INSERT, UPDATE ON outbox_subscription TO outbox_relay;
+GRANT SELECT, UPDATE ON outbox_subscription TO outbox_operator;
 
--- For detecting events that crash a node, from schema version 8.
-SET @has_nodes = (SELECT COUNT(*) FROM outbox_schema WHERE version = 8);
-SET @next_grant = IF(@has_nodes, 'GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_node TO outbox_relay', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_nodes, 'GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_call TO outbox_relay', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_nodes, 'GRANT SHOW VIEW ON outbox_call TO outbox_application', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
+-- For detecting events that crash a node.
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_node TO outbox_relay;
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_call TO outbox_relay;
+GRANT SHOW VIEW ON outbox_call TO outbox_application;
 
--- For reporting the events that a release leaves behind, from schema version 8.
-SET @next_grant = IF(@has_nodes, 'GRANT SELECT, INSERT, UPDATE ON outbox_rollout TO outbox_relay', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_nodes, 'GRANT SELECT, INSERT, UPDATE ON outbox_served TO outbox_relay', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_nodes, 'GRANT SELECT, UPDATE ON outbox_rollout TO outbox_operator', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
+-- For reporting the events that a release leaves behind.
+GRANT SELECT, INSERT, UPDATE ON outbox_rollout TO outbox_relay;
+GRANT SELECT, INSERT, UPDATE ON outbox_served TO outbox_relay;
+GRANT SELECT, UPDATE ON outbox_rollout TO outbox_operator;
 
--- For the nodes' reports in the status, from schema version 9.
-SET @has_reports = (SELECT COUNT(*) FROM outbox_schema WHERE version = 9);
-SET @next_grant = IF(@has_reports, 'GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_report TO outbox_relay', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_reports, 'GRANT SELECT, DELETE ON outbox_report TO outbox_operator', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_reports, 'GRANT SELECT ON outbox_node TO outbox_operator', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_reports, 'GRANT SHOW VIEW ON outbox_report TO outbox_application', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-DEALLOCATE PREPARE next_grant;
+-- For the nodes' reports in the status.
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_report TO outbox_relay;
+GRANT SELECT, DELETE ON outbox_report TO outbox_operator;
+GRANT SELECT ON outbox_node TO outbox_operator;
+GRANT SHOW VIEW ON outbox_report TO outbox_application;
 
--- For parking events for the consumers of other nodes, from schema version 10.
-SET @has_descriptions = (SELECT COUNT(*) FROM outbox_schema WHERE version = 10);
-SET @next_grant = IF(@has_descriptions, 'GRANT SELECT, INSERT, DELETE ON outbox_node_consumer TO outbox_relay', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_descriptions, 'GRANT SELECT ON outbox_node_consumer TO outbox_operator', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-SET @next_grant = IF(@has_descriptions, 'GRANT SHOW VIEW ON outbox_node_consumer TO outbox_application', 'DO 0');
-PREPARE next_grant FROM @next_grant;
-EXECUTE next_grant;
-DEALLOCATE PREPARE next_grant;
+-- For parking events for the consumers of other nodes.
+GRANT SELECT, INSERT, DELETE ON outbox_node_consumer TO outbox_relay;
+GRANT SELECT ON outbox_node_consumer TO outbox_operator;
+GRANT SHOW VIEW ON outbox_node_consumer TO outbox_application;

@@ -31,7 +31,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_waiting TO outbox_relay;
 GRANT SELECT, DELETE ON outbox_audit, outbox_inbox TO outbox_relay;
 GRANT SELECT, UPDATE, DELETE ON outbox_aggregate, outbox_inbox_sequence TO outbox_relay;
 
--- Parks a consumer's failed events (on-failure=quarantine).
+-- Parks a consumer's failed events.
 GRANT INSERT ON outbox_aggregate TO outbox_relay;
 GRANT USAGE ON SEQUENCE outbox_position TO outbox_relay;
 
@@ -61,46 +61,26 @@ GRANT UPDATE (aggregateid, reason, detail) ON outbox_audit TO outbox_eraser;
 -- For reprocess. The first request for a consumer registers its channel.
 GRANT INSERT (channel, shards) ON outbox_channel TO outbox_operator;
 GRANT INSERT (channel, shard) ON outbox_shard TO outbox_operator;
-DO $$ BEGIN
-  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 6) THEN
-    GRANT SELECT, INSERT, UPDATE ON outbox_consumer TO outbox_relay;
-    GRANT SELECT ON outbox_consumer TO outbox_operator;
-  END IF;
-END $$;
+GRANT SELECT, INSERT, UPDATE ON outbox_consumer TO outbox_relay;
+GRANT SELECT ON outbox_consumer TO outbox_operator;
 
 -- For pausing a consumer.
-DO $$ BEGIN
-  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 7) THEN
-    GRANT SELECT, INSERT, UPDATE ON outbox_subscription TO outbox_relay;
-    GRANT SELECT, UPDATE ON outbox_subscription TO outbox_operator;
-  END IF;
-END $$;
+GRANT SELECT, INSERT, UPDATE ON outbox_subscription TO outbox_relay;
+GRANT SELECT, UPDATE ON outbox_subscription TO outbox_operator;
 
 -- For detecting events that crash a node, and for reporting those that a release leaves behind.
-DO $$ BEGIN
-  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 8) THEN
-    GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_node, outbox_call TO outbox_relay;
-    GRANT SELECT, INSERT, UPDATE ON outbox_rollout, outbox_served TO outbox_relay;
-    GRANT SELECT, UPDATE ON outbox_rollout TO outbox_operator;
-  END IF;
-END $$;
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_node, outbox_call TO outbox_relay;
+GRANT SELECT, INSERT, UPDATE ON outbox_rollout, outbox_served TO outbox_relay;
+GRANT SELECT, UPDATE ON outbox_rollout TO outbox_operator;
 
 -- For the nodes' reports in the status.
-DO $$ BEGIN
-  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 9) THEN
-    GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_report TO outbox_relay;
-    GRANT SELECT, DELETE ON outbox_report TO outbox_operator;
-    GRANT SELECT ON outbox_node TO outbox_operator;
-  END IF;
-END $$;
+GRANT SELECT, INSERT, UPDATE, DELETE ON outbox_report TO outbox_relay;
+GRANT SELECT, DELETE ON outbox_report TO outbox_operator;
+GRANT SELECT ON outbox_node TO outbox_operator;
 
 -- For parking events for the consumers of other nodes.
-DO $$ BEGIN
-  IF EXISTS (SELECT 1 FROM outbox_schema WHERE version = 10) THEN
-    GRANT SELECT, INSERT, DELETE ON outbox_node_consumer TO outbox_relay;
-    GRANT SELECT ON outbox_node_consumer TO outbox_operator;
-  END IF;
-END $$;
+GRANT SELECT, INSERT, DELETE ON outbox_node_consumer TO outbox_relay;
+GRANT SELECT ON outbox_node_consumer TO outbox_operator;
 
 -- For analyzing a table that a backlog has outgrown. Before PostgreSQL 17, only an owner can do that.
 DO $$ BEGIN
@@ -112,16 +92,15 @@ END $$;
 
 -- The history. Once it has been handed over to the relay's role, only that role's members can grant on it. Its
 -- privileges survive the handover, so a refused GRANT is an error only if the last block finds one missing.
--- outboxctl doctor checks each GRANT that begins a line, so these are not indented.
 DO $$ BEGIN
-GRANT SELECT, INSERT ON outbox_published TO outbox_relay;
-GRANT SELECT ON outbox_published TO outbox_operator;
-GRANT DELETE ON outbox_published TO outbox_eraser;
+  GRANT SELECT, INSERT ON outbox_published TO outbox_relay;
+  GRANT SELECT ON outbox_published TO outbox_operator;
+  GRANT DELETE ON outbox_published TO outbox_eraser;
 EXCEPTION WHEN insufficient_privilege THEN NULL;
 END $$;
 
 DO $$ BEGIN
-GRANT SELECT, DELETE ON outbox_published_default TO outbox_relay;
+  GRANT SELECT, DELETE ON outbox_published_default TO outbox_relay;
 EXCEPTION WHEN insufficient_privilege THEN NULL;
 END $$;
 

@@ -39,9 +39,11 @@ class PrivilegeNoticeIT {
                 Connection connection = server.dataSource().getConnection()) {
             Sql owner = Sql.verbatim(connection);
             Scripts scripts = new Scripts(Dialect.of(connection), TableNames.DEFAULT);
-            for (String script : List.of("v1", "v2", "v3", "v4", "v5", "v6", "roles", "v7", "v8", "v9", "v10", "v11")) {
-                owner.execute(scripts.source(script).orElseThrow());
+            for (int version = 1; version <= scripts.latest(); version++) {
+                owner.execute(scripts.source("v" + version).orElseThrow());
             }
+            owner.execute(scripts.source("roles").orElseThrow());
+            owner.execute("REVOKE ALL ON outbox_subscription FROM outbox_operator");
             owner.execute("CREATE USER shop IN ROLE outbox_application, outbox_relay");
             owner.execute("INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1)");
             owner.execute("INSERT INTO outbox_shard (channel, shard) VALUES ('orders', 0)");
