@@ -188,6 +188,7 @@ public final class KnownKeys {
     private static boolean isKnown(ConfigKey key) {
         return SETTINGS.stream().anyMatch(setting -> setting.matches(key))
                 || GENERAL_KEYS.stream().anyMatch(key::is)
+                || key.is("outbox.defaults") // No longer read, but left in many applications.
                 || OF_OUTBOXCTL.contains(key.text())
                 || OF_KUBERNETES.matcher(key.text()).matches();
     }

@@ -13,8 +13,6 @@ import org.eeoutbox.spi.Channels;
  * none, or if it follows from other settings. {@code ConfigurationPageTest} keeps the manual equal to this table.
  */
 public enum Setting {
-    /** Has no effect, and is {@linkplain DefaultsKey refused} unless it is 5. */
-    DEFAULTS("outbox.defaults", "5"),
     /** The CloudEvents source of this application's events. */
     SOURCE("outbox.source", "/outbox"),
     /** The channel of an event that names none. */

@@ -145,21 +145,6 @@ public record ConsumerSignature(Class<?> beanClass, List<Method> declarations) {
     }
 
     /**
-     * Finds the name under which release 5 and earlier have parked the consumer's events. They saw an {@code @Idempotent} only
-     * beside the {@code @Incoming}.
-     *
-     * @return the present name, unless that is inherited
-     */
-    public String formerName() {
-        Method incoming = incoming();
-        return Optional.ofNullable(incoming.getAnnotation(Idempotent.class))
-                .or(() -> Optional.ofNullable(incoming.getDeclaringClass().getAnnotation(Idempotent.class)))
-                .filter(any -> idempotent().isPresent())
-                .map(Idempotent::value)
-                .orElse(beanClass.getSimpleName());
-    }
-
-    /**
      * Lists the channels that the method reads.
      *
      * @return empty if it is not {@code @Incoming}

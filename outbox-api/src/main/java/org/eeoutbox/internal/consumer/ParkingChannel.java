@@ -36,8 +36,8 @@ public record ParkingChannel(String channel, String consumer) {
     public static final String FAILURE = "outbox.failure";
 
     /**
-     * The {@code format} of a copy whose headers exceed {@link OutboxMessage#MAX_HEADERS}. Release 13 would quarantine
-     * such a row as unreadable, but leaves one of an unknown format to a newer node.
+     * The {@code format} of some stored copies whose headers exceed {@link OutboxMessage#MAX_HEADERS}. It is read like
+     * an ordinary row, and no longer written.
      */
     public static final int LONG_HEADERS_FORMAT = 4;
 

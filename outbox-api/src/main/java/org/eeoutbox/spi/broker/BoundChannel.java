@@ -117,14 +117,4 @@ public interface BoundChannel {
     default String describeDestination() {
         return system() + template().map(name -> ":" + name).orElse("");
     }
-
-    /**
-     * Says why acked events may still be lost, for the health check and the console. The relay also calls it at each heartbeat,
-     * so it must not block.
-     *
-     * @return empty by default
-     */
-    default Optional<String> warning() {
-        return Optional.empty();
-    }
 }

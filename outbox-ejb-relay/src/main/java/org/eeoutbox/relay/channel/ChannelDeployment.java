@@ -20,7 +20,6 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.config.ConfigApi;
-import org.eeoutbox.internal.config.DefaultsKey;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.consumer.ReadChecks;
@@ -31,7 +30,6 @@ import org.eeoutbox.internal.host.FiredClasses;
 import org.eeoutbox.internal.host.PayloadBeans;
 import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.internal.reflect.EventClasses;
-import org.eeoutbox.internal.relay.FormerName;
 import org.eeoutbox.internal.relay.UnpublishedChannels;
 import org.eeoutbox.relay.PendingLogMessage;
 import org.eeoutbox.relay.RelayLog;
@@ -56,7 +54,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 @SuppressWarnings("NullAway.Init") // Each step sets what the later ones read.
-public class ChannelDeployment implements UnpublishedChannels, FormerName.Source {
+public class ChannelDeployment implements UnpublishedChannels {
 
     // Before the fields, some of which need that API.
     {
@@ -189,7 +187,6 @@ public class ChannelDeployment implements UnpublishedChannels, FormerName.Source
         if (problems.isEmpty()) {
             problems.attempt(consumerBeans::requireOnePerChannel);
         }
-        problems.attempt(() -> DefaultsKey.check(facts.config()));
         problems.attempt(() -> new KeyChecks(facts).reportMistakes(plan, connects));
         problems.report().ifPresent(report.problems()::add);
         report.offer(UnpublishedChannels.class, () -> this);
@@ -250,16 +247,6 @@ public class ChannelDeployment implements UnpublishedChannels, FormerName.Source
     @Override
     public Set<String> unpublishedChannels(ClassLoader capture) {
         return isOfAnotherWar(capture) ? Set.of() : unrelayed();
-    }
-
-    @Override
-    public List<FormerName> formerNames(ClassLoader store) {
-        if (isOfAnotherWar(store)) {
-            return List.of();
-        }
-        return plan.consumers().stream()
-                .flatMap(each -> each.formerNames().stream())
-                .toList();
     }
 
     private Set<String> unrelayed() {

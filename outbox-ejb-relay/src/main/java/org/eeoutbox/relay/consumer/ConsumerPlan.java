@@ -1,11 +1,7 @@
 package org.eeoutbox.relay.consumer;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.eeoutbox.internal.relay.FormerName;
 
 /**
  * The event source, settings and methods of one channel's typed consumers. Immutable.
@@ -32,19 +28,6 @@ public record ConsumerPlan(
 
     public String channel() {
         return settings.channel();
-    }
-
-    /** Lists the consumers' former names, apart from those that the channel still has. Empty unless the channel parks. */
-    public List<FormerName> formerNames() {
-        if (!settings.parks()) {
-            return List.of();
-        }
-        Set<String> present =
-                methods.keySet().stream().map(ConsumerMethod::consumerName).collect(Collectors.toSet());
-        return methods.keySet().stream()
-                .map(each -> new FormerName(channel(), each.signature().formerName(), each.consumerName(), each.name()))
-                .filter(each -> !present.contains(each.former()))
-                .toList();
     }
 
     /**

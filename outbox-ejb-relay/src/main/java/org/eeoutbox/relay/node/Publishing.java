@@ -73,15 +73,11 @@ final class Publishing {
         var details = new BacklogDetails(
                 plan::isLocal, figures.backlog()::of, figures.backlog()::readingAge, this::isolation);
         vitals = new Vitals(settings.health(), figures.states(), figures.backlog()::lasting, details, surroundings);
-        vitals.include(channel -> stores.trouble(channel).or(() -> warning(channel)));
+        vitals.include(stores::trouble);
         activity = new RecentActivity(plan.channels(), System::currentTimeMillis);
         pace = new HeartbeatPolling(host::nanoTime);
         unserved =
                 new UnservedEvents(parts.stores().orElse(null), plan.channels(), settings.heartbeat(), host::nanoTime);
-    }
-
-    private Optional<String> warning(String channel) {
-        return plan.bound(channel).flatMap(BoundChannel::warning);
     }
 
     private Isolation isolation(String ownChannel) {
@@ -217,7 +213,6 @@ final class Publishing {
     }
 
     private static void heartbeat(BoundChannel channel) {
-        channel.warning();
         if (channel instanceof HeartbeatListener listener) {
             listener.heartbeat();
         }

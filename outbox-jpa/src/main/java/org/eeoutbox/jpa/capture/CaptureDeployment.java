@@ -23,7 +23,6 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxException;
-import org.eeoutbox.internal.config.DefaultsKey;
 import org.eeoutbox.internal.config.KnownKeys;
 import org.eeoutbox.internal.config.Mistake;
 import org.eeoutbox.internal.config.Problems;
@@ -110,7 +109,6 @@ public class CaptureDeployment {
             KnownKeys.strangers(config)
                     .forEach(sentence -> LOG.log(System.Logger.Level.WARNING, "OUTBOX-110 " + sentence));
         }
-        problems.attempt(() -> DefaultsKey.check(config));
         problems.attempt(
                 () -> Mistake.refuse(new UnsetVariables(config).inSettings().values()));
         for (Class<?> eventClass : eventClasses) {

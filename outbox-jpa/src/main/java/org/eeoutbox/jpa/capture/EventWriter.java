@@ -18,9 +18,7 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.eeoutbox.OutboxCaptureException;
 import org.eeoutbox.OutboxMessage;
-import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.payload.SharedPayload;
-import org.eeoutbox.internal.relay.HeaderLength;
 import org.eeoutbox.jpa.dialect.CaptureDialect;
 import org.eeoutbox.jpa.dialect.CaptureDialect.Counter;
 import org.eeoutbox.jpa.dialect.DatabaseErrors;
@@ -47,16 +45,13 @@ final class EventWriter {
     private final Optional<EntityCapture> entities;
     private final Function<Map<String, String>, String> headerColumn;
 
-    /** Whether the event is a parked copy that needs {@link ParkingChannel#LONG_HEADERS_FORMAT}. */
-    private final boolean longHeaders;
-
     /** A writer that uses statements only. */
     EventWriter(TransactionSql sql, Schema schema) {
-        this(sql, schema, Optional.empty(), escapingFor(sql, schema), /* longHeaders= */ false);
+        this(sql, schema, Optional.empty(), escapingFor(sql, schema));
     }
 
     EventWriter(TransactionSql sql, Schema schema, EntityCapture entities) {
-        this(sql, schema, Optional.of(entities), escapingFor(sql, schema), /* longHeaders= */ false);
+        this(sql, schema, Optional.of(entities), escapingFor(sql, schema));
     }
 
     private static Function<Map<String, String>, String> escapingFor(TransactionSql sql, Schema schema) {
@@ -65,18 +60,16 @@ final class EventWriter {
     }
 
     /** A writer for one parked copy, whose headers have been encoded for its database. */
-    static EventWriter forCopy(TransactionSql sql, Schema schema, OutboxMessage copy, String column) {
-        return new EventWriter(sql, schema, Optional.empty(), headers -> column, !HeaderLength.fits(copy.headers()));
+    static EventWriter forCopy(TransactionSql sql, Schema schema, String column) {
+        return new EventWriter(sql, schema, Optional.empty(), _ -> column);
     }
 
     private EventWriter(
             TransactionSql sql,
             Schema schema,
             Optional<EntityCapture> entities,
-            Function<Map<String, String>, String> headerColumn,
-            boolean longHeaders) {
+            Function<Map<String, String>, String> headerColumn) {
         this.headerColumn = headerColumn;
-        this.longHeaders = longHeaders;
         this.verbatim = sql;
         this.sql = schema.captureContext().through(sql);
         this.dialect = schema.dialect();
@@ -230,35 +223,29 @@ final class EventWriter {
     }
 
     private String intoEvents() {
-        return "INSERT INTO outbox_event (" + columns() + ")";
+        return "INSERT INTO outbox_event (" + EventColumns.CAPTURED + ")";
     }
 
     private String intoWaiting() {
-        return "INSERT INTO outbox_waiting (" + columns() + ", available_at, reason)";
+        return "INSERT INTO outbox_waiting (" + EventColumns.CAPTURED + ", available_at, reason)";
     }
 
-    private String columns() {
-        return longHeaders ? "format, " + EventColumns.CAPTURED : EventColumns.CAPTURED;
-    }
-
-    /** The values of {@link #columns} but the sequence. */
+    /** The values of {@link EventColumns#CAPTURED} but the sequence. */
     private String row(PendingEvent event, List<Object> parameters) {
         OutboxMessage message = event.message();
-        String format = longHeaders ? ParkingChannel.LONG_HEADERS_FORMAT + ", " : "";
-        return format
-                + String.join(
-                        ", ",
-                        bind("?", event.shard().channel(), parameters),
-                        bind("?", event.storedShard(), parameters),
-                        bind(dialect.uuidParameter(), event.id().toString(), parameters),
-                        bind("?", message.aggregateType(), parameters),
-                        bind("?", message.aggregateId(), parameters),
-                        bind("?", message.type(), parameters),
-                        bind("?", message.version(), parameters),
-                        bind("?", message.contentType(), parameters),
-                        bind(dialect.instantParameter(), event.occurredAt().toString(), parameters),
-                        bind("?", headerColumn.apply(event.headers()), parameters),
-                        bind("?", SharedPayload.of(message), parameters));
+        return String.join(
+                ", ",
+                bind("?", event.shard().channel(), parameters),
+                bind("?", event.storedShard(), parameters),
+                bind(dialect.uuidParameter(), event.id().toString(), parameters),
+                bind("?", message.aggregateType(), parameters),
+                bind("?", message.aggregateId(), parameters),
+                bind("?", message.type(), parameters),
+                bind("?", message.version(), parameters),
+                bind("?", message.contentType(), parameters),
+                bind(dialect.instantParameter(), event.occurredAt().toString(), parameters),
+                bind("?", headerColumn.apply(event.headers()), parameters),
+                bind("?", SharedPayload.of(message), parameters));
     }
 
     /** A null is written into the text: providers do not know the type of a null parameter and guess wrong. */

@@ -207,7 +207,7 @@ public final class JdbcParking implements Parking {
                     if (copy.availableAt().isPresent()) {
                         copy = copy.toBuilder().availableAt(sql.now()).build();
                     }
-                    EventWriter.forCopy(capture, schema, copy, Headers.toColumn(sql, copy.headers()))
+                    EventWriter.forCopy(capture, schema, Headers.toColumn(sql, copy.headers()))
                             .write(List.of(new PendingEvent(id, copy, Instant.now(), shard, copy.headers())));
                 }
                 schema.dialect().makeDurable(sql);

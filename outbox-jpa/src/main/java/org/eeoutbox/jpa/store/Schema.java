@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxStoreException;
@@ -54,7 +53,6 @@ public final class Schema {
     private volatile TableRouting routing;
     private volatile CaptureTarget target;
     private volatile boolean ignoresOtherSchemas;
-    private volatile Consumer<SqlContext> pendingCheck;
 
     /** What the tables are compared with, as soon as the database answers. */
     private Set<String> channels = Set.of();
@@ -176,23 +174,8 @@ public final class Schema {
 
     /** How statements reach the tables; throws as {@link #dialect()} does. */
     public SqlContext context() {
-        runPendingCheck();
-        return routing.relay();
-    }
-
-    /** Keeps the relay and the consumers from the tables until a check of their rows has passed. Capture does not wait for it. */
-    public void checkBeforeUse(Consumer<SqlContext> check) {
-        pendingCheck = check;
-    }
-
-    /** Runs the check of {@link #checkBeforeUse} unless it has passed; throws as that check and {@link #dialect()} do. */
-    public void runPendingCheck() {
         dialect();
-        Consumer<SqlContext> check = pendingCheck;
-        if (check != null) {
-            check.accept(routing.relay());
-            pendingCheck = null;
-        }
+        return routing.relay();
     }
 
     /** The same for capture. */

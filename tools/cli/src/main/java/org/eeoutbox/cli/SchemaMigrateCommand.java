@@ -72,7 +72,7 @@ final class SchemaMigrateCommand extends BaseCommand {
                 tell(
                         "Flyway manages these tables, and its history lacks the versions that were just applied. Before the"
                                 + " application starts with their scripts, copy the current OutboxFlyway from examples/migrations,"
-                                + " which records them. A copy from release 10 or earlier can fail with \"already exists\".");
+                                + " which records them.");
             }
             if (grants) {
                 tell("Granted the roles their privileges.");

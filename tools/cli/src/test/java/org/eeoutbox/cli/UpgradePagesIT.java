@@ -35,7 +35,6 @@ class UpgradePagesIT {
     private static final String SCHEMA = "Schema";
     private static final String ROLLBACK = "Rollback";
     private static final String BEFORE_VERSION_4 = "Before version 4 on PostgreSQL";
-    private static final String FORMER_NAME = "Copies under a former name";
     private static final Path RECORDED = Path.of("../../compatibility/data");
     private static final String VERSION_11 = "Version 11 on PostgreSQL";
     private static final Path DDL = Path.of("../../outbox-jpa/src/main/resources/META-INF/outbox/ddl/postgresql");
@@ -85,7 +84,7 @@ class UpgradePagesIT {
     @Test
     void everySectionWithCodeHasATest() {
         assertThat(PAGE.blocks().stream().map(Sample::heading).distinct())
-                .containsExactly(STEPS, SCHEMA, VERSION_11, ROLLBACK, BEFORE_VERSION_4, FORMER_NAME);
+                .containsExactly(STEPS, SCHEMA, ROLLBACK, VERSION_11, BEFORE_VERSION_4);
     }
 
     @ParameterizedTest
@@ -201,28 +200,6 @@ class UpgradePagesIT {
                 .containsExactly(next.toString());
     }
 
-    @Test
-    void theCommandsListTheCopiesUnderAFormerName() throws SQLException {
-        migrate();
-        shop.maxBytes = 0;
-        UUID quarantined = shop.fire("1", "{}");
-        shop.drain();
-        UUID waiting = shop.schedule("2");
-        UUID pending = shop.fire("3", "{}");
-        for (String table : List.of("outbox_quarantine", "outbox_waiting", "outbox_event")) {
-            database.sql("UPDATE " + table + " SET channel = 'orders@Billing'");
-        }
-        UUID ofThePresentName = shop.fire("4", "{}");
-        database.sql("UPDATE outbox_event SET channel = 'orders@billing' WHERE channel = 'orders'");
-        List<String> commands = commands(FORMER_NAME, 3);
-
-        assertThat(run(OPERATOR, commands.get(0))).contains(quarantined.toString());
-        assertThat(run(OPERATOR, commands.get(1))).contains(waiting.toString());
-        assertThat(run(OPERATOR, commands.get(2)))
-                .contains(pending.toString())
-                .doesNotContain(ofThePresentName.toString());
-    }
-
     private static void migrate() throws SQLException {
         migrateAsMember("outboxctl schema migrate");
         database.sql(DBA, roles());
@@ -264,6 +241,7 @@ class UpgradePagesIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMissingPrivilegeOnTheHistoryNamesTheGrantThatHelps(boolean ownerMayRead) throws SQLException {
+        migrateAsMember("outboxctl schema migrate");
         database.sql("REVOKE DELETE ON outbox_published FROM outbox_eraser");
         if (ownerMayRead) {
             database.sql("GRANT outbox_operator TO dba");

@@ -42,7 +42,6 @@ class ConfigurationPageTest {
 
     /** Other classes read these, when they need them. */
     private static final Set<String> READ_ELSEWHERE = Set.of(
-            "outbox.defaults",
             "outbox.relay",
             "outbox.consumer.<channel>.attempts.max",
             "outbox.kafka.shared-login",

@@ -65,9 +65,7 @@ final class IsolationApplication {
                 """);
         directory =
                 Files.createDirectories(Path.of("benchmarks/target/run", name).toAbsolutePath());
-        // Another checkout may be release 13, which needs the key.
-        String defaults = checkout.equals(IsolationBenchmark.THIS_CHECKOUT) ? "" : "outbox.defaults=5\n";
-        String settings = defaults + SETTINGS + moreSettings;
+        String settings = SETTINGS + moreSettings;
         war = War.copy(CLASSES, directory)
                 .withResource("META-INF/microprofile-config.properties", settings)
                 .withLibrariesOf(checkout.resolve(Checkout.QUICKSTART_WAR), jar -> true)

@@ -10,7 +10,6 @@ import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.internal.log.Log;
-import org.eeoutbox.internal.relay.HeaderLength;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Failure;
 import org.eeoutbox.relay.delivery.rules.CallVerdict.Kind;
 import org.eeoutbox.relay.engine.FailureRecord;
@@ -62,7 +61,7 @@ public final class RecordedFailure {
                         : Long.toString(failure.delay().toMillis()))
                 + ' '
                 + Log.oneLine(error.substring(0, Math.min(error.length(), MAX_ERROR)));
-        if (failure.kind() == Kind.PERMANENT && hasRoomForTrace(copy)) {
+        if (failure.kind() == Kind.PERMANENT) {
             header += '\n' + StackTrace.withoutMessages(failure.cause(), MAX_TRACE);
         }
         // The text is encoded and decoded again, because truncating it may have split a surrogate pair.
@@ -82,9 +81,7 @@ public final class RecordedFailure {
     }
 
     private static OutboxMessage mark(OutboxMessage copy, String value) {
-        return hasRoomForTrace(copy)
-                ? copy.toBuilder().header(ParkedCopy.FAILURE, value).build()
-                : copy;
+        return copy.toBuilder().header(ParkedCopy.FAILURE, value).build();
     }
 
     /** Whether a copy is known to have been parked without a call. Up to release 12, only a diverted event was marked. */
@@ -94,12 +91,6 @@ public final class RecordedFailure {
 
     public static boolean isDiverted(OutboxMessage copy) {
         return NONE.equals(copy.headers().get(ParkedCopy.FAILURE));
-    }
-
-    /** A stack trace must not push a copy's headers over the limit, above which release 13 cannot deliver it. */
-    private static boolean hasRoomForTrace(OutboxMessage copy) {
-        long used = HeaderLength.of(copy.headers());
-        return used + 2 * MAX_TRACE < OutboxMessage.MAX_HEADERS || used > OutboxMessage.MAX_HEADERS;
     }
 
     public static Optional<Failure> of(OutboxMessage copy, String consumer) {

@@ -75,21 +75,21 @@ public final class CatchUp {
     /** Delivers the events of the selected types, or of all that the consumer takes if none is selected. */
     public CatchUpReport run(Set<String> selected, Consumer<BulkOutcome> progress) {
         selected.forEach(criteria::type); // Rejects a text that no database can compare.
-        CatchUpSupport support = operator.run("find the consumer", session -> {
+        Instant keysFrom = operator.run("find the consumer", session -> {
             requireInbox(session.sql());
-            return CatchUpSupport.read(session.sql(), channel, consumer);
+            return CatchUpSupport.keysExpectedFrom(session.sql(), channel, consumer);
         });
         List<String> types = operator.run(
                 "find the consumer's types", session -> new RolloutTable(session.sql()).types(channel, consumer));
         if (intent.dryRun()) {
-            return queue(types, selected, support, progress);
+            return queue(types, selected, keysFrom, progress);
         }
         HoldOfRun begun = operator.run(
                 "hold the consumer's new events", session -> HoldOfRun.begin(session, ownChannel, criteria, selected));
         hold = begun;
         CatchUpReport report;
         try {
-            report = queue(types, selected, support, progress);
+            report = queue(types, selected, keysFrom, progress);
         } catch (OutboxOperationException refusal) {
             // After any other failure the hold stays, as if the command had been killed.
             if (done == 0) {
@@ -102,7 +102,7 @@ public final class CatchUp {
     }
 
     private CatchUpReport queue(
-            List<String> types, Set<String> selected, CatchUpSupport support, Consumer<BulkOutcome> progress) {
+            List<String> types, Set<String> selected, Instant keysFrom, Consumer<BulkOutcome> progress) {
         Instant start = operator.now();
         EventQuery query =
                 EventQuery.of(criteria).ofTypes(types).ofTypes(selected).and("e.published_at <= ?", start);
@@ -114,7 +114,8 @@ public final class CatchUp {
             if (rows.isEmpty()) {
                 return;
             }
-            Step step = operator.run("deliver missed events", intent.dryRun(), session -> step(session, rows, support));
+            Step step =
+                    operator.run("deliver missed events", intent.dryRun(), session -> step(session, rows, keysFrom));
             step.passedOver().forEach(reason -> passedOver.merge(reason, 1L, Long::sum));
             matched += step.requested().size() + step.passedOver().size();
             done += step.requested().size();
@@ -164,7 +165,7 @@ public final class CatchUp {
     }
 
     /** The locks keep other requests and erasures away. */
-    private Step step(Session session, List<LocatedEvent> rows, CatchUpSupport support) throws SQLException {
+    private Step step(Session session, List<LocatedEvent> rows, Instant keysFrom) throws SQLException {
         session.lockAgainstOperators(channel);
         session.lockAgainstOperators(ownChannel);
         RequestRows requests = new RequestRows(session.sql(), ownChannel);
@@ -184,12 +185,11 @@ public final class CatchUp {
             if (traces.wasDiscarded(event)) {
                 reasons.add(DISCARDED);
             } else {
-                requireKeyExpected(event, support.keysExpectedFrom());
+                requireKeyExpected(event, keysFrom);
                 missed.add(event);
             }
         }
-        int format = support.running() ? ReprocessRequest.CATCH_UP_FORMAT : ReprocessRequest.FORMAT;
-        MissedRequests stored = new MissedRequests(requests, traces, format);
+        MissedRequests stored = new MissedRequests(requests, traces);
         stored.store(missed);
         reasons.addAll(stored.passedOver());
         List<EventInfo> requested = stored.requested();

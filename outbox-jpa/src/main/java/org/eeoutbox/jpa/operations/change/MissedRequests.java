@@ -25,14 +25,12 @@ final class MissedRequests {
 
     private final RequestRows rows;
     private final ConsumerTraces traces;
-    private final int format;
     private final List<EventInfo> requested = new ArrayList<>();
     private final List<String> passedOver = new ArrayList<>();
 
-    MissedRequests(RequestRows rows, ConsumerTraces traces, int format) {
+    MissedRequests(RequestRows rows, ConsumerTraces traces) {
         this.rows = rows;
         this.traces = traces;
-        this.format = format;
     }
 
     /** Stores a request for each of the events, whose ids must differ. */
@@ -73,7 +71,7 @@ final class MissedRequests {
                 passedOver.add("their headers leave no room for those of a request");
             }
         }
-        rows.insertAll(requests, format);
+        rows.insertAll(requests, ReprocessRequest.CATCH_UP_FORMAT);
     }
 
     /** The events that have got a request, in order. */

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -26,12 +25,6 @@ import org.eeoutbox.operations.ConsumerPause;
 public record SubscriptionTable(Sql sql) {
 
     private static final String KEY = " WHERE channel = ? AND consumer = ?";
-
-    /**
-     * Rows whose times differ by at most this much count as reported together. Rows that release 6 stored on MySQL
-     * and MariaDB each have their own time.
-     */
-    private static final Duration SAME_REPORT = Duration.ofSeconds(2);
 
     /**
      * A consumer's row in outbox_subscription.
@@ -138,7 +131,7 @@ public record SubscriptionTable(Sql sql) {
         return new Row(
                 new Subscription(channel, consumer, row.getBoolean("is_local"), row.getBoolean("parks")),
                 Liveness.consumerRuns(seen, now),
-                Liveness.consumerRuns(channelSeen, now) && channelSeen.isAfter(seen.plus(SAME_REPORT)),
+                Liveness.consumerRuns(channelSeen, now) && channelSeen.isAfter(seen),
                 Optional.ofNullable(sql.instant(row, "paused_since"))
                         .map(since -> new ConsumerPause(channel, consumer, since, actor, reason)),
                 seen);

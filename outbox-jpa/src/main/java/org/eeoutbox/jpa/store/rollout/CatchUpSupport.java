@@ -17,22 +17,20 @@ import org.eeoutbox.spi.OutboxStore.ServedConsumer;
 /**
  * What relays record in each store about an idempotent consumer, so that a catch-up repeats no effect. It is the
  * row of outbox_rollout for the consumer's parking channel.
- *
- * @param running whether a relay has had the consumer lately, by the column {@code seen_at}
- * @param keysExpectedFrom the column {@code expected_from}; before that time, the consumer may have run without the inbox
  */
-public record CatchUpSupport(boolean running, Instant keysExpectedFrom) {
+public final class CatchUpSupport {
 
-    private static final CatchUpSupport NONE = new CatchUpSupport(false, Instant.EPOCH);
     private static final String KEY = " WHERE channel = ? AND consumer = ?";
 
-    /** Reads a consumer's row. Without one, it does not count as running, and no time without the inbox is known. */
-    public static CatchUpSupport read(Sql sql, String channel, String consumer) throws SQLException {
+    private CatchUpSupport() {}
+
+    /** Returns the time before which a consumer may have run without the inbox, or the epoch if none is known. */
+    public static Instant keysExpectedFrom(Sql sql, String channel, String consumer) throws SQLException {
         return new RolloutTable(sql)
                 .newest(Parking.channel(channel, consumer), consumer).stream()
-                        .map(row -> new CatchUpSupport(row.isRunning(), row.expectedFrom()))
+                        .map(RolloutRow::expectedFrom)
                         .findFirst()
-                        .orElse(NONE);
+                        .orElse(Instant.EPOCH);
     }
 
     /**

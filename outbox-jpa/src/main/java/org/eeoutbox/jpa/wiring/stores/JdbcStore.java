@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.relay.FormerName;
 import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ReportWriter;
@@ -37,11 +36,7 @@ import org.eeoutbox.spi.OutboxStore;
 public class JdbcStore implements OperatedStore {
 
     /** What all stores of a deployment have in common. */
-    record Shared(
-            StoreSettings settings,
-            Supplier<Application> application,
-            ParkingFactory parking,
-            List<FormerName> formerNames) {}
+    record Shared(StoreSettings settings, Supplier<Application> application, ParkingFactory parking) {}
 
     private final String name;
     private final StoreSettings settings;
@@ -86,10 +81,6 @@ public class JdbcStore implements OperatedStore {
         this.parking =
                 new Lazy<>(() -> shared.parking().create(TimedSource.forRelay(relay.get()), schema, settings.shards()));
         this.operations = new Lazy<>(() -> new OperationsDatabase(relay.get(), schema));
-        if (!shared.formerNames().isEmpty()) {
-            schema.checkBeforeUse(tables -> new SqlRunner(TimedSource.forRelay(relay.get()), () -> tables)
-                    .read("Cannot look for parked events", new FormerNameCheck(shared.formerNames())::run));
-        }
     }
 
     @Override
@@ -148,7 +139,6 @@ public class JdbcStore implements OperatedStore {
         if (!relaySource().equals(dataSource)) {
             schema.requireSame(relaySource());
         }
-        schema.runPendingCheck();
         registration().renew();
     }
 

@@ -9,8 +9,6 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Singleton;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -29,7 +27,6 @@ import org.eeoutbox.internal.host.HostLoaders;
 import org.eeoutbox.internal.host.ModuleStart;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.relay.ExternalReader;
-import org.eeoutbox.internal.relay.FormerName;
 import org.eeoutbox.internal.relay.Housekeeping;
 import org.eeoutbox.internal.relay.RelayStatus;
 import org.eeoutbox.internal.report.NodeDirectory;
@@ -63,13 +60,8 @@ public class StoreBeans {
 
     @Produces
     @Singleton
-    static JdbcStore.Shared shared(
-            StoreSettings config, Instance<Application> application, ParkingFactory parking, HostModule host) {
-        List<FormerName> formerNames = new ArrayList<>();
-        for (FormerName.Source relay : host.defaultBeans(FormerName.Source.class)) {
-            formerNames.addAll(relay.formerNames(StoreBeans.class.getClassLoader()));
-        }
-        return new JdbcStore.Shared(config, application::get, parking, formerNames);
+    static JdbcStore.Shared shared(StoreSettings config, Instance<Application> application, ParkingFactory parking) {
+        return new JdbcStore.Shared(config, application::get, parking);
     }
 
     @Produces

@@ -44,10 +44,7 @@ public final class TestStores implements Tenants {
                 Optional.empty(),
                 Set.of());
         JdbcStore.Shared shared = new JdbcStore.Shared(
-                settings,
-                () -> new Application("shop", CHANNELS, periods, List.of(), "", true),
-                JdbcParking::new,
-                List.of());
+                settings, () -> new Application("shop", CHANNELS, periods, List.of(), "", true), JdbcParking::new);
         stores = new JdbcStores(
                 new JdbcStore(DEFAULT_STORE, new Schema(unit, mode, TableNames.DEFAULT), Optional::empty, shared),
                 shared,

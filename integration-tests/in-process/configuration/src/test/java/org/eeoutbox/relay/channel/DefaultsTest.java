@@ -50,17 +50,11 @@ class DefaultsTest {
     }
 
     @Test
-    void theKeyThatRelease13NeedsChangesNothing() {
-        assertThat(values(Map.of("outbox.defaults", "5"))).isEqualTo(values(Map.of()));
-        assertThat(values(Map.of("OUTBOX_DEFAULTS", "5"))).isEqualTo(values(Map.of()));
-    }
-
-    @Test
-    void onlyConcurrencyDiffersFromRelease13WithThatKey() throws Exception {
-        Map<String, String> released = valuesOfRelease13(config(Map.of("outbox.defaults", "5")));
+    void everyKeyHasTheDefaultOfTheLastRelease() throws Exception {
+        Map<String, String> released = valuesOfLastRelease(config(Map.of()));
+        released.remove("outbox.defaults");
 
         assertThat(released).hasSizeGreaterThan(60);
-        assertThat(released.replace(CONCURRENCY, "1")).isEqualTo("4");
         assertThat(values(Map.of())).containsAllEntriesOf(released);
     }
 
@@ -171,8 +165,8 @@ class DefaultsTest {
         return values;
     }
 
-    private static Map<String, String> valuesOfRelease13(Config config) throws Exception {
-        URL jar = Path.of("../../../compatibility/api/release-13/outbox-api.jar")
+    private static Map<String, String> valuesOfLastRelease(Config config) throws Exception {
+        URL jar = Path.of("../../../compatibility/api/release-14/outbox-api.jar")
                 .toUri()
                 .toURL();
         ClassLoader libraries = new ClassLoader(ClassLoader.getPlatformClassLoader()) {

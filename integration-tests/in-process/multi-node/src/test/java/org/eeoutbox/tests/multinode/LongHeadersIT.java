@@ -54,9 +54,6 @@ class LongHeadersIT extends Deployed {
         eventually(() -> acks.stream().allMatch(CompletableFuture::isDone));
         eventually(() -> !database.strings("SELECT id FROM outbox_quarantine").isEmpty());
         assertThat(billed()).containsExactly("billing 3");
-        assertThat(database.strings("SELECT format FROM outbox_quarantine"))
-                .as("release 13 leaves a row of a format above 3 to a newer node")
-                .containsExactly("4");
 
         Shop.billing = event -> {};
         Shop.SEEN.clear();

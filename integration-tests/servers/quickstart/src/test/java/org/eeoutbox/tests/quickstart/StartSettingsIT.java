@@ -36,11 +36,6 @@ class StartSettingsIT {
     }
 
     @Test
-    void anotherSetOfDefaultsFailsTheStart() throws IOException {
-        assertThat(logOfStart("outbox.defaults=1", false)).contains("'outbox.defaults' is '1'", "CHANGELOG.md");
-    }
-
-    @Test
     void anEmptyReferenceFailsTheStart() throws IOException {
         assertThat(logOfStart("outbox.testing.database.password=a${}b", false)).contains("a reference without a name");
     }

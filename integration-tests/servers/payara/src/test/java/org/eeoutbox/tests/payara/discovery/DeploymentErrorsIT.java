@@ -107,7 +107,6 @@ class DeploymentErrorsIT {
         add("strict", capture(unit("sound", MAPPING)).classes(Fluent.class));
 
         add("value", capture(unit("sound", MAPPING)).config("outbox.shards", "many"));
-        add("defaults", capture(unit("sound", MAPPING)).config("outbox.defaults", "4"));
         add("tables", capture(unit("tables", MAPPING)));
         add("index", capture(unit("no_index", MAPPING)));
         add("source", capture(unit("sound", MAPPING)).config("outbox.relay.datasource", "jdbc/tables"));
@@ -142,7 +141,6 @@ class DeploymentErrorsIT {
             sensitive  | Secret.iban is marked @Sensitive, but no encryption is configured. Set 'outbox.payload.keys'
             strict     | JSON-B omits the fields [id] of org.eeoutbox.tests.payara.discovery.Fluent
             value      | outbox.shards' is 'many'; it must be a whole number from 1 to 256
-            defaults   | 'outbox.defaults' is '4'; it must be 5 or absent
             tables     | The database lacks the outbox tables, such as outbox_event: run 'outboxctl schema migrate' as the owner of the schema, or set outbox.schema=create
             index      | The database lacks outbox_event_claim. Create them as defined in META-INF/outbox/ddl
             source     | outbox.relay.datasource points to a different outbox than the persistence unit's data source, or to none
