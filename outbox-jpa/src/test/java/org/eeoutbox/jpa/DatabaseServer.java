@@ -4,13 +4,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.OlderRoles;
 
 /**
  * A database that is set up as docs/guide/08-production.md says: the tables' owner is no superuser, everybody else has only the
@@ -86,15 +85,7 @@ public interface DatabaseServer extends AutoCloseable {
     static String roles(DataSource source) {
         try (Connection connection = source.getConnection()) {
             Scripts scripts = new Scripts(Dialect.of(connection), TableNames.DEFAULT);
-            String roles = scripts.source("roles").orElseThrow();
-            for (int later = Math.max(scripts.installed(connection), 5) + 1; later <= scripts.latest(); later++) {
-                Matcher table = Pattern.compile("CREATE TABLE (?:IF NOT EXISTS )?(outbox_[a-z_]+)")
-                        .matcher(scripts.source("v" + later).orElseThrow());
-                while (table.find()) {
-                    roles = roles.replaceAll("(?m)^GRANT .* ON " + table.group(1) + "[ ,].*\n", "");
-                }
-            }
-            return roles;
+            return OlderRoles.forVersion(scripts.source("roles").orElseThrow(), scripts.installed(connection));
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

@@ -22,6 +22,7 @@ import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.schema.Scripts;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
+import org.eeoutbox.lab.OlderRoles;
 
 /** Installations that lack a step: the rows of outbox_schema, or a grant. Each uses tables with a prefix of its own. */
 record SetUpScenario(Map<String, String> environment, Connection owner) {
@@ -78,7 +79,7 @@ record SetUpScenario(Map<String, String> environment, Connection owner) {
         String prefix = "late_";
         String asNode = " --user " + NODE + " --role application,relay";
         execute(run(prefix, "schema print --to-version 5").out());
-        execute(run(prefix, "schema print --roles").out());
+        execute(OlderRoles.forVersion(run(prefix, "schema print --roles").out(), 5));
         createNode();
         assertThat(run(prefix, "schema migrate").err()).contains("schema print --roles");
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.UUID;
 import org.eeoutbox.cli.OutboxctlIT.Answer;
+import org.eeoutbox.lab.OlderRoles;
 import org.eeoutbox.lab.Postgres;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -45,7 +46,9 @@ final class ShopDatabase implements AutoCloseable {
     void install(String... schemaPrint) throws SQLException {
         recreateFrom("template1");
         sql(asOwner(schemaPrint));
-        sql(asOwner("schema", "print", "--roles"));
+        int version =
+                Integer.parseInt(sql("SELECT max(version) FROM outbox_schema").getFirst());
+        sql(OlderRoles.forVersion(asOwner("schema", "print", "--roles"), version));
         sql("GRANT outbox_application, outbox_relay TO shop; GRANT outbox_operator, outbox_eraser TO oncall");
         sql("ALTER ROLE shop PASSWORD '" + PASSWORD + "' VALID UNTIL 'infinity'");
     }

@@ -43,7 +43,7 @@ class PrivilegeNoticeIT {
                 owner.execute(scripts.source("v" + version).orElseThrow());
             }
             owner.execute(scripts.source("roles").orElseThrow());
-            owner.execute("REVOKE ALL ON outbox_subscription FROM outbox_operator");
+            owner.execute("REVOKE ALL ON outbox_subscription FROM outbox_operator, outbox_relay");
             owner.execute("CREATE USER shop IN ROLE outbox_application, outbox_relay");
             owner.execute("INSERT INTO outbox_channel (channel, shards) VALUES ('orders', 1)");
             owner.execute("INSERT INTO outbox_shard (channel, shard) VALUES ('orders', 0)");

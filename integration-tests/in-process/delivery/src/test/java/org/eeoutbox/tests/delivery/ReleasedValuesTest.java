@@ -41,12 +41,9 @@ public class ReleasedValuesTest {
 
         @ApplicationScoped
         public static class Ledger {
-            @Inject
-            EventMetadata metadata;
-
             @Incoming("orders")
             @Idempotent("ledger")
-            public void on(Placed event) {
+            public void on(Placed event, EventMetadata metadata) {
                 String trace = metadata.headers().getOrDefault("trace", "");
                 Effects.add(event.id + " " + event.coupon + " " + trace.length());
             }

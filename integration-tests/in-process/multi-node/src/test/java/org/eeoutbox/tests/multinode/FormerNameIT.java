@@ -70,7 +70,7 @@ class FormerNameIT extends Releases {
         Release inherited = deploy(Placed.class, Inherited.Invoices.class);
         inherited.fire(List.of(new Placed("b")));
         Deployed.eventually(() -> database.strings("SELECT name FROM effect").equals(List.of("billing b")));
-        assertThat(row(FORMER).status().pending().value()).isEqualTo(1);
+        assertThat(row(FORMER).status().waiting().value()).isEqualTo(1);
         stop(inherited);
 
         database.execute("UPDATE outbox_waiting SET available_at = occurred_at");
