@@ -10,13 +10,14 @@
 
   <artifactId>outbox-testing</artifactId>
   <name>EE Outbox testing</name>
-  <description>Tests an application and its outbox in JUnit 5, without a server or broker.</description>
+  <description>Tests an application and its outbox in JUnit, without a server or broker.</description>
 
   <properties>
     <junit.version>${junit.oldest.version}</junit.version>
     <automatic.module.name>org.eeoutbox.testing.junit</automatic.module.name>
-    <agroal.version>2.8</agroal.version>
-    <asm.version>9.11.1</asm.version>
+    <agroal.version>3.3</agroal.version>
+    <!-- The kit does not need the H2 of a server, which the other modules have. -->
+    <h2.version>2.6.260</h2.version>
     <javadoc.lint>all</javadoc.lint>
   </properties>
 
@@ -25,17 +26,13 @@
       <dependency>
         <groupId>jakarta.annotation</groupId>
         <artifactId>jakarta.annotation-api</artifactId>
+        <!-- That of EE 10, against which this module is compiled. -->
         <version>2.1.1</version>
       </dependency>
       <dependency>
         <groupId>org.jboss.logging</groupId>
         <artifactId>jboss-logging</artifactId>
         <version>${jboss-logging.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${asm.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -120,6 +117,13 @@
     <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
+      <exclusions>
+        <!-- It would displace the newer API of an EE 11 application that declares the kit first. -->
+        <exclusion>
+          <groupId>jakarta.enterprise</groupId>
+          <artifactId>jakarta.enterprise.cdi-api</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.jboss.weld.module</groupId>
@@ -148,7 +152,7 @@
     <dependency>
       <groupId>org.jboss</groupId>
       <artifactId>jboss-transaction-spi</artifactId>
-      <version>8.0.0.Final</version>
+      <version>9.0.0.Final</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -175,7 +179,15 @@
     <dependency>
       <groupId>org.eclipse.persistence</groupId>
       <artifactId>org.eclipse.persistence.jpa</artifactId>
+      <!-- Version 5 fails EE 10 applications whose BOM selects Persistence 3.1, or that have an ASM older than 9.8. See OldEclipseLink. -->
       <version>4.0.10</version>
+      <exclusions>
+        <!-- Like CDI's API above. -->
+        <exclusion>
+          <groupId>jakarta.persistence</groupId>
+          <artifactId>jakarta.persistence-api</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.eclipse</groupId>
@@ -194,18 +206,13 @@
     <dependency>
       <groupId>io.github.classgraph</groupId>
       <artifactId>classgraph</artifactId>
+      <!-- Libraries such as Swagger bring version 4 into applications. Maven selects one version, and 6 has another API. -->
       <version>4.8.202</version>
-    </dependency>
-    <dependency>
-      <!-- Relocated into the jar, and not passed on: the kit neither uses nor displaces an application's own ASM. -->
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
-      <version>6.6.54.Final</version>
+      <version>${hibernate.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -240,49 +247,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <!-- Shading needs the plain jar, not the shaded one of the last build. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <forceCreation>true</forceCreation>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>relocate-asm</id>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <!-- Its licence is in META-INF/licenses. -->
-                <includes>
-                  <include>org.ow2.asm:asm</include>
-                </includes>
-              </artifactSet>
-              <filters>
-                <filter>
-                  <artifact>org.ow2.asm:asm</artifact>
-                  <includes>
-                    <include>org/objectweb/asm/**</include>
-                  </includes>
-                </filter>
-              </filters>
-              <relocations>
-                <relocation>
-                  <pattern>org.objectweb.asm</pattern>
-                  <shadedPattern>org.eeoutbox.testing.internal.asm</shadedPattern>
-                </relocation>
-              </relocations>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>

@@ -22,6 +22,7 @@
       <dependency>
         <groupId>jakarta.annotation</groupId>
         <artifactId>jakarta.annotation-api</artifactId>
+        <!-- That of EE 10, against which this module is compiled. -->
         <version>2.1.1</version>
       </dependency>
       <dependency>
@@ -61,7 +62,7 @@
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
-      <version>6.6.54.Final</version>
+      <version>${hibernate.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

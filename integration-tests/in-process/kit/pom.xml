@@ -23,6 +23,7 @@
       <dependency>
         <groupId>jakarta.annotation</groupId>
         <artifactId>jakarta.annotation-api</artifactId>
+        <!-- That of EE 10, against which this module is compiled. -->
         <version>2.1.1</version>
       </dependency>
       <dependency>
@@ -79,7 +80,7 @@
     <dependency>
       <groupId>org.liquibase</groupId>
       <artifactId>liquibase-core</artifactId>
-      <version>4.33.0</version>
+      <version>5.0.5</version>
       <scope>test</scope>
       <exclusions>
         <exclusion><groupId>javax.xml.bind</groupId><artifactId>*</artifactId></exclusion>
@@ -94,12 +95,19 @@
     <dependency>
       <groupId>org.eclipse.microprofile.rest.client</groupId>
       <artifactId>microprofile-rest-client-api</artifactId>
-      <version>3.0.1</version>
+      <version>4.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.data</groupId>
+      <artifactId>jakarta.data-api</artifactId>
+      <version>1.0.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.hibernate.validator</groupId>
       <artifactId>hibernate-validator-cdi</artifactId>
+      <!-- The kit's message names this and Expressly 5, which are those of EE 10. The next versions need EE 11's APIs. -->
       <version>8.0.6.Final</version>
       <scope>test</scope>
     </dependency>

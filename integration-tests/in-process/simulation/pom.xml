@@ -21,6 +21,7 @@
       <dependency>
         <groupId>jakarta.annotation</groupId>
         <artifactId>jakarta.annotation-api</artifactId>
+        <!-- That of EE 10, against which this module is compiled. -->
         <version>2.1.1</version>
       </dependency>
       <dependency>

@@ -62,7 +62,7 @@ final class MigrationTargets {
             return Optional.empty();
         }
         Map<Class<?>, Set<String>> calls = new LinkedHashMap<>();
-        files.forEach((type, file) -> calls.put(type, ClassReferences.in(type, file)));
+        files.forEach((type, file) -> calls.put(type, ClassReferences.in(file)));
         List<String> all = calls.values().stream().flatMap(Set::stream).toList();
         if (all.stream().noneMatch(MigrationTools::areNamedIn)) {
             return Optional.empty();

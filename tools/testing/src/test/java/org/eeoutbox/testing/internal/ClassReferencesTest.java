@@ -2,7 +2,6 @@ package org.eeoutbox.testing.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,19 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.eeoutbox.OutboxConfigurationException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ClassReferencesTest {
-    private static final int MAJOR_VERSION_LOW_BYTE = 7;
-    private static final int FIRST_CONSTANT = 10;
-
-    @ParameterizedTest
-    @ValueSource(ints = {17, 25, 99})
-    void listsWhatAClassOfAnyJavaReleaseUsesOutsideMain(int release) throws IOException {
-        assertThat(references(MAJOR_VERSION_LOW_BYTE, 44 + release))
+    @Test
+    void listsWhatAClassUsesOutsideMain() throws IOException {
+        assertThat(references())
                 .contains(
                         "java/util/Locale.ROOTLjava/util/Locale;",
                         "java/lang/StringBuilder.<init>()V",
@@ -31,19 +23,9 @@ class ClassReferencesTest {
                 .noneMatch(member -> member.contains("currentTimeMillis"));
     }
 
-    @Test
-    void anUnknownFormatFailsWithTheClassAndTheFix() {
-        assertThatThrownBy(() -> references(FIRST_CONSTANT, 99))
-                .isInstanceOf(OutboxConfigurationException.class)
-                .hasMessageContainingAll(Sample.class.getName(), "older Java release");
-    }
-
-    /** Reads the sample's class file with one byte replaced. */
-    private static Set<String> references(int offset, int value) throws IOException {
+    private static Set<String> references() throws IOException {
         try (InputStream in = Sample.class.getResourceAsStream("ClassReferencesTest$Sample.class")) {
-            byte[] bytes = in.readAllBytes();
-            bytes[offset] = (byte) value;
-            return ClassReferences.in(Sample.class, new String(bytes, ISO_8859_1));
+            return ClassReferences.in(new String(in.readAllBytes(), ISO_8859_1));
         }
     }
 
