@@ -96,10 +96,10 @@ final class RelayRun implements RelayListener {
         try {
             Throwable known = outage;
             SendResult result = known == null ? destination.apply(row) : new SendResult.Refused(known);
-            if (result instanceof SendResult.Refused nack) {
-                noteOutage(classify(row, nack.cause()), nack.cause());
-            } else if (result instanceof SendResult.Decided nack) {
-                noteOutage(nack.trouble(classify(row, nack.cause())), nack.cause());
+            switch (result) {
+                case SendResult.Refused nack -> noteOutage(classify(row, nack.cause()), nack.cause());
+                case SendResult.Decided nack -> noteOutage(nack.trouble(classify(row, nack.cause())), nack.cause());
+                case SendResult.Acked _, SendResult.Aborted _ -> {}
             }
             return result;
         } catch (RuntimeException | Error e) {
