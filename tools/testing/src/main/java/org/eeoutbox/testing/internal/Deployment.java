@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,7 +118,7 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans, Set<Class
                 archives.stream().filter(File::isDirectory).findFirst().ifPresent(explicit::add);
             }
             List<Class<?>> classes = new ArrayList<>();
-            List<Class<?>> beans = new ArrayList<>();
+            Set<Class<?>> beans = new LinkedHashSet<>();
             for (ClassInfo info : scan.getAllClasses()) {
                 boolean all = explicit.contains(info.getClasspathElementFile());
                 if ((all || !info.getAnnotationInfo().isEmpty()) && !info.hasAnnotation(Connector.class)) {
@@ -126,6 +127,7 @@ public record Deployment(List<Class<?>> classes, List<Class<?>> beans, Set<Class
                         if (all || isAnnotatedBean(type)) {
                             beans.add(type);
                         }
+                        Repositories.implementationOf(type).ifPresent(beans::add);
                     });
                 }
             }

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Lets an application deploy although it injects beans that only a server has, such as an {@code Emitter} or a {@code
- * SecurityContext}. They fail when they are used, unless the test supplies its own.
+ * Lets an application deploy although it injects beans that only a server has, such as an {@code Emitter}, a {@code
+ * SecurityContext} or a repository. They fail when they are used, unless the test supplies its own.
  */
 class ServerBeans implements Extension {
     private static final Pattern PLATFORM = Pattern.compile(
@@ -54,7 +54,7 @@ class ServerBeans implements Extension {
         Map<Requirement, Class<?>> missing = new HashMap<>();
         for (Requirement each : required) {
             if (each.raw() instanceof Class<?> type
-                    && each.isOfPlatform()
+                    && (each.isOfPlatform() || Repositories.isRepository(type))
                     && !each.isSuppliedByValidator()
                     && beans.getBeans(each.type(), each.qualifiers().toArray(Annotation[]::new))
                             .isEmpty()
@@ -78,7 +78,7 @@ class ServerBeans implements Extension {
             return RootUriInfo.create();
         }
         return Proxies.of(type, (method, arguments) -> {
-            throw unsupported(method);
+            throw Repositories.isRepository(type) ? Repositories.missing(type) : unsupported(method);
         });
     }
 
