@@ -1,5 +1,6 @@
 package org.eeoutbox.tests.guides;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -19,27 +20,18 @@ import org.junit.platform.commons.support.ReflectionSupport;
 class EveryGuideTest {
 
     /** The guides that need a server, a broker or an example's project, each with the module and the test that runs it. */
-    private static final Map<String, String> ELSEWHERE = Map.of(
-            "topics/tracing.md",
-            "integration-tests/brokers/tracing AgentKafkaIT",
-            "guide/01-getting-started.md",
-            "integration-tests/releases GuideIT",
-            "guide/08-production.md",
-            "integration-tests/releases GuideIT",
-            "guide/from-jms.md",
-            "connectors/jms FromJmsIT",
-            "topics/quarkus.md",
-            "integration-tests/servers/quarkus QuarkusPageIT",
-            "topics/tenants/database.md",
-            "integration-tests/servers/tenants WildFlyIT",
-            "topics/scheduling.md",
-            "examples/recipes SchedulingGuideTest",
-            "topics/recipes.md",
-            "examples/recipes RecipePagesTest",
-            "topics/formats.md",
-            "integration-tests/brokers/formats RegistryPageTest",
-            "topics/cdc.md",
-            "outbox-ra/adapter CdcPageTest");
+    private static final Map<String, String> ELSEWHERE = Map.ofEntries(
+            entry("topics/jakarta-data.md", "integration-tests/releases KitPlatformsIT"),
+            entry("topics/tracing.md", "integration-tests/brokers/tracing AgentKafkaIT"),
+            entry("guide/01-getting-started.md", "integration-tests/releases GuideIT"),
+            entry("guide/08-production.md", "integration-tests/releases GuideIT"),
+            entry("guide/from-jms.md", "connectors/jms FromJmsIT"),
+            entry("topics/quarkus.md", "integration-tests/servers/quarkus QuarkusPageIT"),
+            entry("topics/tenants/database.md", "integration-tests/servers/tenants WildFlyIT"),
+            entry("topics/scheduling.md", "examples/recipes SchedulingGuideTest"),
+            entry("topics/recipes.md", "examples/recipes RecipePagesTest"),
+            entry("topics/formats.md", "integration-tests/brokers/formats RegistryPageTest"),
+            entry("topics/cdc.md", "outbox-ra/adapter CdcPageTest"));
 
     /** The overview of the brokers and the rules of JSON have only fragments. Their modules test equivalent code. */
     private static final Set<String> NOT_RUN = Set.of("topics/brokers.md", "topics/json.md");

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class TestingGuideTest {
     @RegisterExtension
-    static final Guide PAGE = new Guide("topics/test-kit.md");
+    static final Guide PAGE = new Guide("topics/test-kit.md")
+            .notRun("org.eclipse.persistence.jpa", "KitPlatformsIT adds it to a Maven project");
 
     private static final String ORDERS_TEST = """
             package shop;

@@ -97,7 +97,7 @@ class ExistingTestsIT {
     }
 
     /** Installs a clone of the last commit, unless {@code -Doutbox.tests.installed} selects the installed artifacts. */
-    private static Maven maven(Path directory) throws IOException {
+    static Maven maven(Path directory) throws IOException {
         if (Boolean.getBoolean("outbox.tests.installed")) {
             return Maven.ofThisBuild();
         }

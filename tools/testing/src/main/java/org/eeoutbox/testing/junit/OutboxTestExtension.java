@@ -12,6 +12,7 @@ import org.eeoutbox.testing.internal.Container;
 import org.eeoutbox.testing.internal.Deployment;
 import org.eeoutbox.testing.internal.InjectedComponents;
 import org.eeoutbox.testing.internal.MissingEngines;
+import org.eeoutbox.testing.internal.OldEclipseLink;
 import org.eeoutbox.testing.internal.ServerLogin;
 import org.eeoutbox.testing.internal.TestBeans;
 import org.eeoutbox.testing.internal.TestProducer;
@@ -22,9 +23,11 @@ import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Store.CloseableResource;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Ties a container to the life cycle of a test method. */
@@ -33,6 +36,8 @@ final class OutboxTestExtension
                 InvocationInterceptor,
                 BeforeTestExecutionCallback,
                 AfterTestExecutionCallback,
+                TestExecutionExceptionHandler,
+                LifecycleMethodExecutionExceptionHandler,
                 ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(OutboxTest.class);
 
@@ -73,6 +78,17 @@ final class OutboxTestExtension
         if (context.getExecutionException().isEmpty()) {
             context.getStore(NAMESPACE).get(TestOutbox.class, TestOutbox.class).assertExpectationsMet();
         }
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        OldEclipseLink.explain(failure);
+        throw failure;
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        handleTestExecutionException(context, failure);
     }
 
     private static void startIfPending(ExtensionContext context) throws IOException, SQLException {
@@ -120,13 +136,19 @@ final class OutboxTestExtension
         TestBeans testBeans = new TestBeans(producers, deployment);
         excluded.addAll(testBeans.replacedClasses());
         Container container = new Container();
-        context.getStore(NAMESPACE).put(Container.class, (CloseableResource) container::close);
+        // JUnit before 5.13 closes only the first type, and later versions warn unless it has the second.
+        context.getStore(NAMESPACE).put(Container.class, (CloseableResource & AutoCloseable) container::close);
         deployment = deployment.change(List.of(Holder.class), List.of());
-        container.start(
-                InjectedComponents.addTo(deployment, testClasses(context), excluded),
-                settings.config(),
-                testBeans,
-                server);
+        try {
+            container.start(
+                    InjectedComponents.addTo(deployment, testClasses(context), excluded),
+                    settings.config(),
+                    testBeans,
+                    server);
+        } catch (RuntimeException | AbstractMethodError failure) {
+            OldEclipseLink.explain(failure);
+            throw failure;
+        }
         TestOutbox outbox = new TestOutbox(container);
         container.beans().select(Holder.class).get().outbox = outbox;
         context.getStore(NAMESPACE).put(TestOutbox.class, outbox);

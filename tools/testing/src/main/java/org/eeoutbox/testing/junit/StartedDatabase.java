@@ -7,8 +7,9 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Keeps a {@link TestDatabase} from its first test to the end of the run. */
-record StartedDatabase(TestDatabase server) implements ExtensionContext.Store.CloseableResource {
+/** Keeps a {@link TestDatabase} from its first test to the end of the run. JUnit's versions close it by either interface. */
+@SuppressWarnings("try") // Only JUnit closes it.
+record StartedDatabase(TestDatabase server) implements ExtensionContext.Store.CloseableResource, AutoCloseable {
 
     static ServerLogin loginOf(Class<? extends TestDatabase> type, ExtensionContext context) {
         TestDatabase server = context.getRoot()
