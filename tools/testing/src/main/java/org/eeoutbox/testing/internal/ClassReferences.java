@@ -23,7 +23,7 @@ final class ClassReferences {
     /** Lists members as {@code java/lang/String.length()I}. No server runs {@code main}, so its calls are left out. */
     static Set<String> in(String classFile) {
         if (classFile.isEmpty()) {
-            return Set.of();
+            return new TreeSet<>();
         }
         return ClassFile.of().parse(classFile.getBytes(ISO_8859_1)).methods().stream()
                 .filter(method -> !isMain(method))
