@@ -3,7 +3,8 @@
   <!-- What is known only at run time (jar, ports, databases) is added by LabExtension. -->
   <container qualifier="payara-micro" default="true">
     <configuration>
-      <property name="clusterEnabled">false</property>
+      <!-- False would add the option nocluster, which overrides nohazelcast: Hazelcast would listen on every interface. -->
+      <property name="clusterEnabled">true</property>
       <property name="randomHttpPort">false</property>
       <property name="autoBindHttp">true</property>
       <property name="startupTimeoutInSeconds">600</property>

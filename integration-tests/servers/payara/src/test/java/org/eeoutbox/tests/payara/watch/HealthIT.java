@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
+import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
+import org.eeoutbox.lab.Loopback;
 import org.eeoutbox.tests.Page;
 import org.eeoutbox.tests.Server;
 import org.eeoutbox.tests.TestWar;
@@ -40,6 +42,11 @@ class HealthIT {
                 .config("outbox.schema", "create")
                 .config("outbox.relay", "off")
                 .build();
+    }
+
+    @Test
+    void theServerListensOnLoopbackOnly() throws IOException {
+        assertThat(Loopback.exposedPorts()).isEmpty();
     }
 
     @Test
