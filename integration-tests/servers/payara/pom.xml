@@ -15,6 +15,7 @@
   <properties>
     <automatic.module.name>org.eeoutbox.tests.payara</automatic.module.name>
     <arquillian-payara.version>3.1</arquillian-payara.version>
+    <!-- The WARs run on Payara 6 too, whose API is this old. -->
     <opentelemetry.version>${opentelemetry.oldest.version}</opentelemetry.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -131,7 +132,7 @@
 
   <profiles>
     <profile>
-      <!-- All tests again, on Payara Micro 7 (Jakarta EE 11). -->
+      <!-- A short suite on Payara Micro 6 (Jakarta EE 10), and the tests of connections with other databases and drivers. -->
       <id>full</id>
       <build>
         <plugins>
@@ -145,6 +146,7 @@
                 <goals><goal>copy</goal></goals>
                 <configuration>
                   <outputDirectory>${project.build.directory}/older-drivers</outputDirectory>
+                  <!-- Old on purpose: users bring their own driver, and drivers differ in what a call can do to a transaction. -->
                   <artifactItems>
                     <artifactItem>
                       <groupId>org.postgresql</groupId>
@@ -164,6 +166,7 @@
                       <version>9.7.0</version>
                       <destFileName>mysql.jar</destFileName>
                     </artifactItem>
+                    <!-- The latest, which the other tests do not use. -->
                     <artifactItem>
                       <groupId>org.mariadb.jdbc</groupId>
                       <artifactId>mariadb-java-client</artifactId>
@@ -181,14 +184,17 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <executions>
               <execution>
-                <id>payara-7</id>
+                <id>payara-6</id>
                 <goals>
                   <goal>integration-test</goal>
                 </goals>
                 <configuration>
-                  <reportNameSuffix>7</reportNameSuffix>
+                  <includes combine.self="override">
+                    <include>CaptureIT, DeliveryIT, InboxIT, ConnectionIT, XaConnectionIT, PayaraCommitIT, HealthIT, WatchIT</include>
+                  </includes>
+                  <reportNameSuffix>6</reportNameSuffix>
                   <systemPropertyVariables>
-                    <outbox.tests.payara>7</outbox.tests.payara>
+                    <outbox.tests.payara>6</outbox.tests.payara>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

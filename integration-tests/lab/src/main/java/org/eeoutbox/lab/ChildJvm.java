@@ -40,12 +40,11 @@ public final class ChildJvm implements AutoCloseable {
      * @return the running program
      */
     public static ChildJvm start(String classPath, List<String> jvmArguments, List<String> mainAndArguments, Path log) {
-        return start(Jdks.current(), Map.of(), classPath, jvmArguments, mainAndArguments, log);
+        return start(Map.of(), classPath, jvmArguments, mainAndArguments, log);
     }
 
-    /** The same on the JDK with this home, and with further environment variables. */
+    /** The same with further environment variables. */
     public static ChildJvm start(
-            Path jdk,
             Map<String, String> environment,
             String classPath,
             List<String> jvmArguments,
@@ -54,7 +53,7 @@ public final class ChildJvm implements AutoCloseable {
         List<String> command = new ArrayList<>();
         // A Ctrl-C in a terminal reaches every process of the group; only the parent shall act on it.
         command.addAll(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
-        command.add(jdk.resolve("bin/java").toString());
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmArguments);
         command.addAll(
                 List.of("-cp", classPath + File.pathSeparator + Classpath.of(Tether.class), Tether.class.getName()));

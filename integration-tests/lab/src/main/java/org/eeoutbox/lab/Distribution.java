@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 enum Distribution {
     GLASSFISH,
     OPEN_LIBERTY,
-    PAYARA_MICRO_7,
+    PAYARA_MICRO_6,
     PAYARA_SERVER,
     WILDFLY,
     WILDFLY_PREVIEW;

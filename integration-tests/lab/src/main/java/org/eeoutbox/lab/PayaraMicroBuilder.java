@@ -20,24 +20,17 @@ public final class PayaraMicroBuilder {
     private Path directory;
     private int port;
     private Path jar = PayaraMicroJar.path();
-    private Path jdk = Jdks.current();
 
     PayaraMicroBuilder() {}
 
     /**
-     * Runs Payara Micro 7.
+     * Runs Payara Micro 6.
      *
      * @return this
      * @throws IOException if the server cannot be downloaded
      */
-    public PayaraMicroBuilder version7() throws IOException {
-        jar = Distribution.PAYARA_MICRO_7.file();
-        return this;
-    }
-
-    /** Runs the server on the JDK with this home. */
-    public PayaraMicroBuilder jdk(Path home) {
-        jdk = home;
+    public PayaraMicroBuilder version6() throws IOException {
+        jar = Distribution.PAYARA_MICRO_6.file();
         return this;
     }
 
@@ -170,7 +163,7 @@ public final class PayaraMicroBuilder {
                 home,
                 directory == null,
                 chosen,
-                log -> ChildJvm.start(jdk, environment, jar.toString(), jvm, arguments, log));
+                log -> ChildJvm.start(environment, jar.toString(), jvm, arguments, log));
         server.start();
         return server;
     }

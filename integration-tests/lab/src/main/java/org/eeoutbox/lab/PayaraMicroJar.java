@@ -10,12 +10,12 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
-/** The jar of Payara Micro, as Maven put it on the class path, or version 7 with {@code -Doutbox.tests.payara=7}. */
+/** The jar of Payara Micro, as Maven put it on the class path, or version 6 with {@code -Doutbox.tests.payara=6}. */
 public final class PayaraMicroJar {
 
     private static final String MAIN_CLASS = "fish.payara.micro.PayaraMicro";
 
-    private static final boolean VERSION_7 = "7".equals(System.getProperty("outbox.tests.payara"));
+    private static final boolean VERSION_6 = "6".equals(System.getProperty("outbox.tests.payara"));
 
     private PayaraMicroJar() {}
 
@@ -27,9 +27,9 @@ public final class PayaraMicroJar {
      */
     public static Path path() {
         try {
-            return VERSION_7 ? Distribution.PAYARA_MICRO_7.file() : Classpath.jar(MAIN_CLASS);
+            return VERSION_6 ? Distribution.PAYARA_MICRO_6.file() : Classpath.jar(MAIN_CLASS);
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot download Payara Micro 7", e);
+            throw new UncheckedIOException("Cannot download Payara Micro 6", e);
         }
     }
 

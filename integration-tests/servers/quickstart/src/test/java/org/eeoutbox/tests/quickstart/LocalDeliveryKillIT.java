@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.War;
 import org.junit.jupiter.api.Tag;
@@ -25,14 +26,28 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("smoke")
 @Tag("guard")
 class LocalDeliveryKillIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    /** CI's test of Payara 6. Its fault run kills Payara 7. */
     @Test
-    void everyEffectHappensOnceAndInOrderAcrossSigkill(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
-            throws Exception {
+    void onPayara6() throws Exception {
+        assertEveryEffectHappensOnceAndInOrderAcrossSigkill(PayaraMicro.builder().version6());
+
+        assertThat(directory.resolve("payara.log")).content().containsPattern("Payara Micro +6\\.");
+    }
+
+    @Test
+    @Tag("full")
+    void onPayara7() throws Exception {
+        assertEveryEffectHappensOnceAndInOrderAcrossSigkill(PayaraMicro.builder());
+    }
+
+    private void assertEveryEffectHappensOnceAndInOrderAcrossSigkill(PayaraMicroBuilder payara) throws Exception {
         try (Postgres postgres = Postgres.start();
                 Connection connection = postgres.dataSource().getConnection();
                 Statement sql = connection.createStatement();
-                PayaraMicro server = PayaraMicro.builder()
-                        .quickStart()
+                PayaraMicro server = payara.quickStart()
                         .directory(directory)
                         .library(postgres.product().driverJar())
                         .jdbcResource(JdbcResource.of("jdbc/shop", postgres))

@@ -31,7 +31,7 @@ class PayaraClassLoadingIT {
                 .withLibrary(pages)
                 .path();
         PayaraMicroBuilder payara = PayaraMicro.builder().quickStart().deploy(war, "/");
-        try (PayaraMicro server = (version == 7 ? payara.version7() : payara).start()) {
+        try (PayaraMicro server = (version == 6 ? payara.version6() : payara).start()) {
             server.awaitReady(server.uri().resolve("/closing"), Duration.ofMinutes(3));
 
             assertThat(get(server, "/closing")).isEqualTo("ValueWrapper");

@@ -55,7 +55,6 @@ class ZstdIT {
     @Test
     void onPayaraMicro() throws Exception {
         try (PayaraMicro server = PayaraMicro.builder()
-                .version7()
                 .quickStart()
                 .jvmArgument(logLoadedClasses())
                 .directory(directory.resolve("server"))
