@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real backups and a real failover. Needs pg_dump, pg_restore and pg_basebackup 17 or later on the PATH. */
+/** Real backups and a real failover. Needs pg_dump, pg_restore and pg_basebackup 18 or later on the PATH. */
 class PostgreSqlRestoreIT {
 
     @TempDir

@@ -66,7 +66,7 @@ class PostgreSqlOutboxStoreIT extends ServerStoreContract {
     /** The build runs this class once more with each other version's binaries, and says which. */
     @Test
     void theVersionIsTheOneThatTheBuildMeans() {
-        String meant = System.getProperty("outbox.tests.postgresql", "17");
+        String meant = System.getProperty("outbox.tests.postgresql", "18");
         assertThat(texts("SHOW server_version").get(0)).startsWith(meant + ".");
     }
 
