@@ -36,7 +36,7 @@ body:
     id: database
     attributes:
       label: Database
-      placeholder: PostgreSQL 17, behind PgBouncer
+      placeholder: PostgreSQL 18, behind PgBouncer
     validations:
       required: true
   - type: input

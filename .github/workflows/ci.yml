@@ -69,7 +69,7 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - run: apt-get update -qq && apt-get install -qq git maven openjdk-17-jdk-headless procps
+      - run: apt-get update -qq && apt-get install -qq git maven procps
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
