@@ -6,12 +6,7 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
-import java.lang.runtime.ObjectMethods;
-import java.util.List;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.reflect.Reflection;
 import org.jspecify.annotations.Nullable;
@@ -59,22 +54,6 @@ public class PayaraExtension implements Extension {
         Runnable found = release;
         if (found != null) {
             found.run();
-        }
-    }
-
-    /**
-     * JDK 17 keeps the last record class whose {@code equals}, {@code hashCode} or {@code toString} it has linked, in static
-     * caches of {@link ObjectMethods}. Linking them for a class of the JDK replaces it.
-     */
-    void releaseRecords(@Observes BeforeShutdown event) {
-        try {
-            MethodHandles.Lookup lookup = MethodHandles.lookup();
-            MethodHandle getter = lookup.findVirtual(Class.class, "getName", MethodType.methodType(String.class));
-            for (String method : List.of("equals", "hashCode", "toString")) {
-                ObjectMethods.bootstrap(lookup, method, MethodHandle.class, Class.class, "name", getter);
-            }
-        } catch (Throwable e) {
-            LOG.log(System.Logger.Level.DEBUG, "The JDK may keep the class loader of the application.", e);
         }
     }
 
