@@ -2,6 +2,7 @@ package org.eeoutbox.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.security.enterprise.authentication.mechanism.http.HttpAuthenticationMechanism;
 import jakarta.servlet.ServletContext;
@@ -32,7 +33,14 @@ final class DefaultLogin {
                 ? declares(application, BASIC, "web.xml")
                 : SERVERS.matcher(server).find()
                         && !declares(application, OWN_LOGIN, "web.xml", "glassfish-web.xml", "payara-web.xml");
-        return basic && CDI.current().select(HttpAuthenticationMechanism.class).isUnsatisfied();
+        return basic && !hasMechanism();
+    }
+
+    /** From Jakarta Security 4, a built-in mechanism has a qualifier of its own instead of the default one. */
+    static boolean hasMechanism() {
+        return !CDI.current()
+                .select(HttpAuthenticationMechanism.class, Any.Literal.INSTANCE)
+                .isUnsatisfied();
     }
 
     private static boolean declares(ServletContext application, Pattern text, String... descriptors)

@@ -1,7 +1,5 @@
 package org.eeoutbox.console;
 
-import jakarta.enterprise.inject.spi.CDI;
-import jakarta.security.enterprise.authentication.mechanism.http.HttpAuthenticationMechanism;
 import jakarta.servlet.ServletContext;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,7 +24,7 @@ final class IntegratedJaspi {
         if (!CHECKED.getAndSet(true)
                 && application.getServerInfo().contains("WildFly")
                 && isOn()
-                && !CDI.current().select(HttpAuthenticationMechanism.class).isUnsatisfied()) {
+                && DefaultLogin.hasMechanism()) {
             Log.named("org.eeoutbox.console")
                     .log(
                             System.Logger.Level.WARNING,
