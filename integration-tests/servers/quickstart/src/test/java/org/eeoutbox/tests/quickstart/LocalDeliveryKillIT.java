@@ -32,7 +32,8 @@ class LocalDeliveryKillIT {
     /** CI's test of Payara 6. Its fault run kills Payara 7. */
     @Test
     void onPayara6() throws Exception {
-        assertEveryEffectHappensOnceAndInOrderAcrossSigkill(PayaraMicro.builder().version6());
+        assertEveryEffectHappensOnceAndInOrderAcrossSigkill(
+                PayaraMicro.builder().version6());
 
         assertThat(directory.resolve("payara.log")).content().containsPattern("Payara Micro +6\\.");
     }
