@@ -42,7 +42,6 @@
     <module>integration-tests/servers/quickstart</module>
     <module>integration-tests/servers/quickstart-local</module>
     <module>integration-tests/servers/tenants</module>
-    <module>integration-tests/servers/tomee</module>
     <module>integration-tests/servers/existing-application</module>
     <module>integration-tests/servers/existing-application-events</module>
     <module>integration-tests/servers/wildfly</module>

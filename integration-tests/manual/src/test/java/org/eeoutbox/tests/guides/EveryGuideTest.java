@@ -44,7 +44,7 @@ class EveryGuideTest {
     /** The overview of the brokers and the rules of JSON have only fragments. Their modules test equivalent code. */
     private static final Set<String> NOT_RUN = Set.of("topics/brokers.md", "topics/json.md");
 
-    /** These set up servers and databases. Tests such as TomeeIT and PgBouncerIT run some of their blocks, but not all. */
+    /** These set up servers and databases. Tests such as ExistingWildFlyIT and PgBouncerIT run some of their blocks, but not all. */
     private static final Set<String> PARTLY_RUN = Set.of("topics/servers.md", "topics/databases.md");
 
     @Test
