@@ -23,7 +23,6 @@ public final class UniResults implements LazyResultType {
     /** Failures are returned and not thrown, since {@code @Transactional} would commit after a checked exception. */
     @Override
     public CompletionStage<?> run(Object result) {
-        // In Quarkus 3.27, cancelling Mutiny's own future does not reach the Uni.
         CompletableFuture<Object> running = new CompletableFuture<>();
         Cancellable subscription =
                 ((Uni<?>) result).subscribe().with(running::complete, running::completeExceptionally);

@@ -7,7 +7,6 @@ import java.io.File;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import org.eeoutbox.tests.serverdefaults.QuarkusProject.Lts;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -51,7 +50,7 @@ class QuarkusBrowserIT {
 
     @Test
     void inThePackagedApplicationAsAnOperator() throws IOException, SQLException {
-        try (QuarkusService service = new QuarkusService(Lts.CURRENT);
+        try (QuarkusService service = new QuarkusService();
                 QuarkusProcess application = service.start("outbox.consumer.attempts.max=2")) {
             String console = application.uri() + "outbox-console/";
             browser.get(console.replace("://", "://" + QuarkusService.OPERATOR + "@"));

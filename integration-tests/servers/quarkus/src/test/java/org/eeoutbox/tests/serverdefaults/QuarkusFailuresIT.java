@@ -11,12 +11,11 @@ import org.junit.jupiter.api.Test;
 @NullMarked
 class QuarkusFailuresIT {
 
-    private static QuarkusProject project() throws IOException {
-        return QuarkusProject.copyOf(QuarkusProject.EXAMPLE).with(Path.of("src/test/failures"));
-    }
-
-    private static void assertFailuresAreReported(QuarkusProject project) throws IOException {
-        String output = project.maven("test", "-Dtest=FailuresTest", "-Dmaven.test.failure.ignore");
+    @Test
+    void aConsumersFailureFailsItsOwnTest() throws IOException {
+        String output = QuarkusProject.copyOf(QuarkusProject.EXAMPLE)
+                .with(Path.of("src/test/failures"))
+                .maven("test", "-Dtest=FailuresTest", "-Dmaven.test.failure.ignore");
 
         assertThat(output)
                 .contains(
@@ -26,15 +25,5 @@ class QuarkusFailuresIT {
                         "redWithABrokenConsumer.* The consumer 'audit' of channel 'orders' failed .*No auditor")
                 .containsPattern(
                         "redWithAnUnmetExpectation.* The test expects a consumer to fail with java.lang.NullPointerException");
-    }
-
-    @Test
-    void aConsumersFailureFailsItsOwnTest() throws IOException {
-        assertFailuresAreReported(project());
-    }
-
-    @Test
-    void alsoOnThePreviousQuarkus() throws IOException {
-        assertFailuresAreReported(project().on(QuarkusProject.Lts.PREVIOUS));
     }
 }

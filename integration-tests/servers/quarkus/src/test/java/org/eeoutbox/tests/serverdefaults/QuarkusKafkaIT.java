@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.KafkaTopic;
-import org.eeoutbox.tests.serverdefaults.QuarkusProject.Lts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -29,7 +28,6 @@ class QuarkusKafkaIT extends ShopFailures {
                 .toList();
         singly.behindBroker = true;
         shop = new QuarkusShop(
-                Lts.CURRENT,
                 singly.database,
                 Stream.concat(
                         channels.stream().map(name -> "mp.messaging.outgoing." + name + ".connector=outbox-kafka"),

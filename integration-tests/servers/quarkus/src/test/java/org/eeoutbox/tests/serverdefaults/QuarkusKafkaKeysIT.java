@@ -11,7 +11,6 @@ import java.util.List;
 import org.eeoutbox.lab.Command;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.Ports;
-import org.eeoutbox.tests.serverdefaults.QuarkusProject.Lts;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,7 +60,7 @@ class QuarkusKafkaKeysIT {
     })
     void aChannelTakesTheLoginUnlessItHasServersOfItsOwn(String tls, String store, String password)
             throws IOException, SQLException {
-        try (QuarkusService service = new QuarkusService(Lts.CURRENT);
+        try (QuarkusService service = new QuarkusService();
                 QuarkusProcess application = service.start(
                         "kafka.bootstrap.servers=127.0.0.1:" + securePort,
                         "kafka.security.protocol=SASL_SSL",

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxOperations;
-import org.eeoutbox.tests.serverdefaults.QuarkusProject.Lts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -31,13 +30,9 @@ class QuarkusLocalIT extends ShopFailures {
 
     private QuarkusShop shop;
 
-    Lts quarkus() {
-        return Lts.CURRENT;
-    }
-
     @Override
     AppServer startServer(Path directory, List<Application> applications) throws IOException {
-        shop = new QuarkusShop(quarkus(), singly.database, Stream.empty());
+        shop = new QuarkusShop(singly.database, Stream.empty());
         return shop.create();
     }
 

@@ -11,14 +11,8 @@ import org.eeoutbox.lab.Command;
 /** A copy of a Maven project, which is built against this build's modules. */
 record QuarkusProject(Path directory) {
 
-    enum Lts {
-        CURRENT,
-        PREVIOUS
-    }
-
     static final Path EXAMPLE = Path.of("../../../examples/quarkus");
 
-    private static final String PREVIOUS_LTS = "3.27.0";
     private static final Path TARGET = Path.of("target").toAbsolutePath();
 
     static QuarkusProject copyOf(Path original) throws IOException {
@@ -59,17 +53,6 @@ record QuarkusProject(Path directory) {
         String dependency =
                 "(?s)<dependency>((?!</dependency>).)*>(" + String.join("|", artifacts) + ")<.*?</dependency>";
         write("pom.xml", Files.readString(directory.resolve("pom.xml")).replaceAll(dependency, ""));
-        return this;
-    }
-
-    QuarkusProject on(Lts quarkus) throws IOException {
-        if (quarkus == Lts.PREVIOUS) {
-            write(
-                    "pom.xml",
-                    Files.readString(directory.resolve("pom.xml"))
-                            .replaceFirst("(<quarkus.version>)[^<]+", "$1" + PREVIOUS_LTS));
-            replace("pom.xml", ">quarkus-junit<", ">quarkus-junit5<");
-        }
         return this;
     }
 

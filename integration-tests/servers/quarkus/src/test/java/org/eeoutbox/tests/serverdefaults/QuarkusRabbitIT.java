@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.eeoutbox.lab.RabbitMqBroker;
-import org.eeoutbox.tests.serverdefaults.QuarkusProject.Lts;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -40,7 +39,7 @@ class QuarkusRabbitIT {
     /** A lock on the consumer's table keeps messages unacked at each fault, whatever the machine's speed. */
     @Test
     void eachEffectHappensOnceAndInOrderAcrossARestartAndAKill() throws IOException, SQLException {
-        try (QuarkusService service = new QuarkusService(Lts.CURRENT)) {
+        try (QuarkusService service = new QuarkusService()) {
             Database database = service.database;
             try (QuarkusProcess first = service.start(channel("parcels"))) {
                 send(first);

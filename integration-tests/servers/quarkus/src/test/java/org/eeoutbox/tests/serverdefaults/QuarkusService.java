@@ -7,12 +7,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import org.eeoutbox.lab.Postgres;
-import org.eeoutbox.tests.serverdefaults.QuarkusProject.Lts;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The example with the extensions that teams commonly add and the classes in src/test/service, packaged, on a PostgreSQL of its own. */
 @NullMarked
@@ -22,13 +20,13 @@ final class QuarkusService implements AutoCloseable {
     static final String VIEWER = "vera:secret";
     static final String CUSTOMER = "carl:secret";
 
-    private static final Map<Lts, QuarkusProject> BUILT = new EnumMap<>(Lts.class);
+    private static @Nullable QuarkusProject built;
 
     final QuarkusProject project;
     final Database database;
 
-    QuarkusService(Lts quarkus) throws IOException, SQLException {
-        project = built(quarkus);
+    QuarkusService() throws IOException, SQLException {
+        project = built();
         database = new Database(Postgres.builder().fsync(false).start(), "service");
     }
 
@@ -43,13 +41,13 @@ final class QuarkusService implements AutoCloseable {
                         "quarkus-opentelemetry");
     }
 
-    private static synchronized QuarkusProject built(Lts quarkus) throws IOException {
-        if (!BUILT.containsKey(quarkus)) {
-            QuarkusProject project = sources().on(quarkus);
+    private static synchronized QuarkusProject built() throws IOException {
+        if (built == null) {
+            QuarkusProject project = sources();
             assertThat(project.maven("package", "-Dmaven.test.skip")).doesNotContainPattern("WARN.*(?i:outbox)");
-            BUILT.put(quarkus, project);
+            built = project;
         }
-        return BUILT.get(quarkus);
+        return built;
     }
 
     QuarkusProcess start(String... more) throws IOException {

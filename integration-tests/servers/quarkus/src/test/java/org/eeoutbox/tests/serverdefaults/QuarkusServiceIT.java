@@ -10,7 +10,6 @@ import static org.eeoutbox.tests.serverdefaults.QuarkusShop.eventually;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
-import org.eeoutbox.tests.serverdefaults.QuarkusProject.Lts;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,13 +31,9 @@ class QuarkusServiceIT {
     @AutoClose
     private QuarkusService service;
 
-    Lts quarkus() {
-        return Lts.CURRENT;
-    }
-
     @BeforeAll
     void start() throws IOException, SQLException {
-        service = new QuarkusService(quarkus());
+        service = new QuarkusService();
         application = service.start(
                 MAPPED + "aggregate=parcel",
                 MAPPED + "type=weighed",
@@ -78,7 +73,7 @@ class QuarkusServiceIT {
     @Test
     void thePackagedApplicationStaysClosedInTheDevProfileAndObeysQuarkussSwitchForTraces()
             throws IOException, SQLException {
-        try (QuarkusService other = new QuarkusService(quarkus());
+        try (QuarkusService other = new QuarkusService();
                 QuarkusProcess process = other.start("quarkus.profile=dev", "quarkus.otel.sdk.disabled=true")) {
             assertThat(process.get("outbox-console/").statusCode()).isEqualTo(401);
 
@@ -89,7 +84,7 @@ class QuarkusServiceIT {
 
     @Test
     void aTransactionLastsAsLongAsItsConsumersTimeoutUnlessTheMethodSetsItsOwn() throws IOException, SQLException {
-        try (QuarkusService other = new QuarkusService(quarkus());
+        try (QuarkusService other = new QuarkusService();
                 QuarkusProcess process = other.start(
                         "quarkus.transaction-manager.default-transaction-timeout=2s",
                         "outbox.consumer.timeout=10min",
@@ -160,7 +155,7 @@ class QuarkusServiceIT {
     @Test
     void aFailureIsLoggedInItsRequestsTrace() throws IOException, SQLException {
         // The event is quarantined, and other tests expect the shared service's quarantine to be empty.
-        try (QuarkusService other = new QuarkusService(quarkus());
+        try (QuarkusService other = new QuarkusService();
                 QuarkusProcess process = other.start("quarkus.log.console.format=trace=%X{traceId} %s%e%n")) {
             String trace = process.post("parcels", "id=refused&number=-1").body();
 

@@ -12,17 +12,15 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.eeoutbox.lab.KafkaBroker;
-import org.eeoutbox.tests.serverdefaults.QuarkusProject.Lts;
+import org.jspecify.annotations.Nullable;
 
 /** The ordinary application on Quarkus, with the additions in src/test/shop, and the Kafka that Quarkus's own channel needs. */
 final class QuarkusShop implements AutoCloseable {
@@ -36,16 +34,14 @@ final class QuarkusShop implements AutoCloseable {
             Channel.CALLS_SINGLETON);
 
     private static final String PACKAGE = "org/eeoutbox/tests/serverdefaults/shop";
-    private static final Map<Lts, QuarkusProject> BUILT = new EnumMap<>(Lts.class);
+    private static @Nullable QuarkusProject built;
 
     final KafkaBroker kafka = KafkaBroker.builder().fast().start();
     final Database database;
     private final List<String> settings = new ArrayList<>();
-    private final Lts quarkus;
     private QuarkusProcess process;
 
-    QuarkusShop(Lts quarkus, Database database, Stream<String> more) {
-        this.quarkus = quarkus;
+    QuarkusShop(Database database, Stream<String> more) {
         this.database = database;
         settings.add("quarkus.datasource.jdbc.url=" + database.url());
         settings.add("quarkus.datasource.username=" + database.server.user());
@@ -59,10 +55,9 @@ final class QuarkusShop implements AutoCloseable {
     }
 
     /** Only the annotations for EJBs and JNDI are replaced. */
-    private static synchronized QuarkusProject project(Lts quarkus) throws IOException {
-        if (!BUILT.containsKey(quarkus)) {
-            QuarkusProject project =
-                    QuarkusProject.copyOf(Path.of("src/test/shop")).on(quarkus);
+    private static synchronized QuarkusProject project() throws IOException {
+        if (built == null) {
+            QuarkusProject project = QuarkusProject.copyOf(Path.of("src/test/shop"));
             try (Stream<Path> files = Files.list(Path.of("../server-defaults/src/test/java", PACKAGE))) {
                 for (Path file : files.toList()) {
                     project.write(
@@ -75,9 +70,9 @@ final class QuarkusShop implements AutoCloseable {
                 }
             }
             assertThat(project.maven("package")).doesNotContainPattern("WARN.*(?i:outbox)");
-            BUILT.put(quarkus, project);
+            built = project;
         }
-        return BUILT.get(quarkus);
+        return built;
     }
 
     /** Starts it on the empty database. */
@@ -95,8 +90,7 @@ final class QuarkusShop implements AutoCloseable {
 
     QuarkusProcess startAnother(String... more) throws IOException {
         return QuarkusProcess.start(
-                project(quarkus),
-                Stream.concat(settings.stream(), Stream.of(more)).toList());
+                project(), Stream.concat(settings.stream(), Stream.of(more)).toList());
     }
 
     QuarkusProcess process() {

@@ -32,13 +32,8 @@ public class PersistenceSteps {
 
     /** For a unit that lists its packages. */
     @BuildStep
-    @SuppressWarnings("removal") // Quarkus 3.27 has only that constructor.
     AdditionalJpaModelBuildItem entity() {
-        try {
-            return new AdditionalJpaModelBuildItem(EventRow.class.getName(), Set.of(DEFAULT_PERSISTENCE_UNIT_NAME));
-        } catch (NoSuchMethodError older) {
-            return new AdditionalJpaModelBuildItem(EventRow.class.getName());
-        }
+        return new AdditionalJpaModelBuildItem(EventRow.class.getName(), Set.of(DEFAULT_PERSISTENCE_UNIT_NAME));
     }
 
     @BuildStep(onlyIfNot = IsProduction.class)
