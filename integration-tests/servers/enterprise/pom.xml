@@ -11,7 +11,7 @@
   <artifactId>outbox-tests-servers</artifactId>
   <packaging>war</packaging>
   <name>EE Outbox on more servers</name>
-  <description>Tests on Payara Micro 7, Payara Server and GlassFish, and of examples/enterprise on four servers.</description>
+  <description>Tests on Payara Micro 7, Payara Server and GlassFish Embedded, and of examples/enterprise on three servers.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A running application server. {@link PayaraMicro#builder()}, {@link WildFly}, {@link OpenLiberty} and
- * {@link GlassFishDomain} set one up and start it. Not thread-safe.
+ * A running application server. {@link PayaraMicro#builder()}, {@link WildFly}, {@link OpenLiberty},
+ * {@link GlassFishDomain} and {@link GlassFishEmbedded} set one up and start it. Not thread-safe.
  */
 @NullMarked
 public interface AppServer extends AutoCloseable {

@@ -3,7 +3,6 @@ package org.eeoutbox.lab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Sets up and starts a domain of GlassFish or Payara Server on free loopback ports, without clustering. Its OpenMQ and
+ * Sets up and starts a domain of Payara Server on free loopback ports, without clustering. Its OpenMQ and
  * its default database run inside the server's process. Not thread-safe.
  */
 @NullMarked
@@ -41,19 +40,6 @@ public final class GlassFishDomain {
         payara.xml.set("//hazelcast-config-specific-configuration", "enabled", false);
         // H2's AUTO_SERVER mode opens a port.
         return payara.systemProperty("h2.bindAddress", LOOPBACK);
-    }
-
-    /** Installs GlassFish 7 below a directory. It runs on JDK 17, since its OSGi runtime does not start on 25. */
-    public static GlassFishDomain glassFish(Path directory) throws IOException {
-        GlassFishDomain glassFish = new GlassFishDomain(Distribution.GLASSFISH.unpack(directory));
-        Files.writeString(
-                glassFish.home.resolve("glassfish/config/asenv.conf"),
-                "\nAS_JAVA=\"" + Jdks.oldest() + "\"\n",
-                StandardOpenOption.APPEND);
-        String pool = "//jdbc-connection-pool[@name='DerbyPool']";
-        glassFish.xml.set(pool, "datasource-classname", "org.apache.derby.jdbc.EmbeddedDataSource");
-        glassFish.xml.remove(pool + "/property[@name='serverName' or @name='PortNumber']");
-        return glassFish;
     }
 
     /** Adds a jar, such as a JDBC driver, to the server's class path. */

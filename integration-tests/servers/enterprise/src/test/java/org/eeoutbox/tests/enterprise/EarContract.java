@@ -3,7 +3,6 @@ package org.eeoutbox.tests.enterprise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.URI;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -95,17 +94,13 @@ abstract class EarContract extends EarFixture {
 
         assertThat(getAsOperator("office/outbox-console/")).contains("orders");
         assertThat(getAsOperator("office/outbox-console/consumers")).contains("journal");
-        for (URI health : server.health().stream().toList()) {
-            await().atMost(EarServer.TIMEOUT)
-                    .untilAsserted(() -> assertThat(get(health))
-                            .contains("outbox-relay", "outbox-tables", "outbox-channels")
-                            .doesNotContain("DOWN"));
-        }
-        for (URI metrics : server.metrics().stream().toList()) {
-            await().atMost(EarServer.TIMEOUT)
-                    .untilAsserted(() -> assertThat(get(metrics))
-                            .containsPattern("outbox_\\w*published\\w*\\{[^}]*channel=\"orders\"[^}]*} 4"));
-        }
+        await().atMost(EarServer.TIMEOUT)
+                .untilAsserted(() -> assertThat(get(server.health()))
+                        .contains("outbox-relay", "outbox-tables", "outbox-channels")
+                        .doesNotContain("DOWN"));
+        await().atMost(EarServer.TIMEOUT)
+                .untilAsserted(() -> assertThat(get(server.metrics()))
+                        .containsPattern("outbox_\\w*published\\w*\\{[^}]*channel=\"orders\"[^}]*} 4"));
     }
 
     @Test
@@ -129,14 +124,10 @@ abstract class EarContract extends EarFixture {
 
             assertEachChangeIsJournaledOnce("kafka");
             assertThat(topic.awaitChanges(CHANGES)).containsExactlyInAnyOrder(CHANGES);
-            for (URI health : server.health().stream().toList()) {
-                assertThat(get(health)).contains("incoming orders-loopback", "consumes 1 partition");
-            }
-            for (URI metrics : server.metrics().stream().toList()) {
-                await().atMost(EarServer.TIMEOUT)
-                        .untilAsserted(() -> assertThat(get(metrics))
-                                .containsPattern("outbox_consumer_partition_lag\\{[^}]*topic=\"orders\"[^}]*} 0"));
-            }
+            assertThat(get(server.health())).contains("incoming orders-loopback", "consumes 1 partition");
+            await().atMost(EarServer.TIMEOUT)
+                    .untilAsserted(() -> assertThat(get(server.metrics()))
+                            .containsPattern("outbox_consumer_partition_lag\\{[^}]*topic=\"orders\"[^}]*} 0"));
 
             topic.sendWork("slow", 30);
             topic.sendWork("fast", 20);

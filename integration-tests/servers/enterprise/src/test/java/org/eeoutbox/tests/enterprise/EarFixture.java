@@ -73,7 +73,7 @@ abstract class EarFixture {
                 .isTrue();
     }
 
-    /** Each gets a name of its own, since GlassFish keeps parts of a failed deployment. */
+    /** Each gets a name of its own, since a server may keep parts of a failed deployment. */
     void assertRefused(String extension, Archive archive, String... messages) throws IOException {
         int from = server.process().logText().length();
         assertThat(tryDeploy("refused" + ++refusals + extension, archive))

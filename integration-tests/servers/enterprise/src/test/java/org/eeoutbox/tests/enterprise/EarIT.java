@@ -172,9 +172,11 @@ class EarIT {
         }
     }
 
-    abstract static class OnADomain extends EarContract {
-        OnADomain(Launcher launcher) {
-            super(enterprise, launcher);
+    @Nested
+    @Tag("payara")
+    class OnPayaraServer extends EarContract {
+        OnPayaraServer() {
+            super(enterprise, DomainServer::payara);
         }
 
         @Override
@@ -199,14 +201,6 @@ class EarIT {
 
             awaitRows("SELECT id FROM war_event WHERE aggregateid = 'ejb-first'", 2);
         }
-    }
-
-    @Nested
-    @Tag("payara")
-    class OnPayaraServer extends OnADomain {
-        OnPayaraServer() {
-            super(DomainServer::payara);
-        }
 
         @Test
         @Order(REFUSALS)
@@ -215,14 +209,6 @@ class EarIT {
                     .module("shop.war", war -> war.with("WEB-INF/classes/" + Enterprise.CONFIG, "outbox.shards=4"));
 
             assertRefused(".ear", ear, "The server ignores 'outbox.shards' in .*shop.*Move the file");
-        }
-    }
-
-    @Nested
-    @Tag("glassfish")
-    class OnGlassFish extends OnADomain {
-        OnGlassFish() {
-            super(DomainServer::glassFish);
         }
     }
 }

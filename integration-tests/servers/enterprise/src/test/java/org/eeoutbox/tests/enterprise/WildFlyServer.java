@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.WildFly;
@@ -36,7 +35,6 @@ final class WildFlyServer {
                 .scanOften()
                 .start();
         URI management = URI.create(server.awaitLog(0, "http://127\\.0\\.0\\.1:\\d+/management"));
-        return new EarServer(
-                server, Optional.of(management.resolve("health")), Optional.of(management.resolve("prometheus")));
+        return new EarServer(server, management.resolve("health"), management.resolve("prometheus"));
     }
 }

@@ -3,16 +3,31 @@ package org.eeoutbox.tests.servers;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.eeoutbox.lab.GlassFishDomain;
+import java.util.Map;
+import org.eeoutbox.lab.GlassFishEmbedded;
 import org.eeoutbox.lab.War;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-class GlassFishIT extends DomainContract {
+class GlassFishIT extends ServerContract {
+    @AutoClose
+    private GlassFishEmbedded.Running server;
+
     @Override
-    GlassFishDomain install() throws IOException {
-        return GlassFishDomain.glassFish(directory);
+    URI start(Map<String, String> systemProperties) throws IOException {
+        GlassFishEmbedded glassFish =
+                GlassFishEmbedded.in(directory).library(backends.driver()).jdbcResource(backends.dataSource());
+        systemProperties.forEach(glassFish::systemProperty);
+        server = glassFish.deploy(WAR).start();
+        return server.uri();
+    }
+
+    @Override
+    Path log() {
+        return server.log();
     }
 
     @Test
@@ -23,7 +38,7 @@ class GlassFishIT extends DomainContract {
                 .withResource("META-INF/persistence.xml", unit)
                 .withResource("META-INF/microprofile-config.properties", "");
 
-        assertThatThrownBy(() -> domain.run("deploy", war.path().toString()))
+        assertThatThrownBy(() -> server.run("deploy", war.path().toString()))
                 .hasMessageContainingAll("does not support Apache Derby", "PostgreSQL", "<jta-data-source>");
     }
 }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.eeoutbox.lab.AppServer;
-import org.eeoutbox.lab.GlassFishDomain;
+import org.eeoutbox.lab.GlassFishEmbedded;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.Loopback;
 import org.eeoutbox.lab.Postgres;
@@ -25,25 +25,25 @@ class GlassFishThreadsIT {
     void consumingGoesOnAfterEnableAndWithheldThreadsAreReported() throws Exception {
         try (Postgres postgres = Postgres.start()) {
             Path war = war();
-            GlassFishDomain domain = GlassFishDomain.glassFish(directory)
+            GlassFishEmbedded glassFish = GlassFishEmbedded.in(directory)
                     .library(postgres.product().driverJar())
                     .jdbcResource(JdbcResource.of("jdbc/shop", postgres))
                     .deploy(war);
-            try (AppServer server = domain.start()) {
+            try (GlassFishEmbedded.Running server = glassFish.start()) {
                 assertDelivers(server, "11.11");
                 assertThat(Loopback.exposedPorts()).isEmpty();
 
-                domain.run("disable", "shop");
-                domain.run("enable", "shop");
+                server.run("disable", "shop");
+                server.run("enable", "shop");
                 assertDelivers(server, "22.22");
 
-                domain.run("deploy", "--name=shop:2", "--contextroot=shop", war.toString());
+                server.run("deploy", "--name=shop:2", "--contextroot=shop", war.toString());
                 await("OUTBOX-227 in " + server.log())
                         .atMost(ShopClient.TIMEOUT)
                         .until(() -> server.logText().contains("OUTBOX-227"));
 
-                domain.run("undeploy", "shop:*");
-                domain.run("deploy", war.toString());
+                server.run("undeploy", "shop:*");
+                server.run("deploy", war.toString());
                 assertDelivers(server, "33.33");
             }
         }

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Classpath;
 import org.eeoutbox.lab.GlassFishDomain;
+import org.eeoutbox.lab.GlassFishEmbedded;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.OpenLiberty;
 import org.eeoutbox.lab.PayaraMicro;
@@ -90,7 +91,7 @@ public enum Server {
         String unit = GettingStarted.files()
                 .get("src/main/resources/META-INF/persistence.xml")
                 .replace("<mapping-file>", "<jta-data-source>jdbc/shop</jta-data-source><mapping-file>");
-        return GlassFishDomain.glassFish(directory)
+        return GlassFishEmbedded.in(directory)
                 .library(Classpath.jar("org.h2.Driver"))
                 .jdbcResource(new JdbcResource(
                         "jdbc/shop",
