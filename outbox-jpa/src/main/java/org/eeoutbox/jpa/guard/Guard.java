@@ -29,7 +29,7 @@ enum Guard {
             "com.sun.enterprise.resource.ResourceHandle#supportsXA,getUserConnection,getName,getResourceSpec,"
                     + "getResourceState,getListener,setEnlistmentSuspended,setConnectionErrorOccurred",
             "com.sun.enterprise.resource.ResourceSpec#getPoolInfo",
-            "com.sun.enterprise.resource.ResourceState#isFree",
+            "com.sun.enterprise.resource.ResourceState#isBusy",
             "com.sun.enterprise.resource.pool.PoolManager#getPool",
             "com.sun.enterprise.resource.pool.ResourcePool#transactionCompleted",
             "com.sun.enterprise.connectors.ConnectionManagerImpl#poolInfo",

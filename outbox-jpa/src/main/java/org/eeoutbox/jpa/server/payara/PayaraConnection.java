@@ -124,11 +124,11 @@ final class PayaraConnection implements Synchronization {
             physical.setAutoCommit(false); // The consumer may have changed it.
             local.call("commit");
         });
-        if (handle.get("getResourceState").is("isFree")) {
-            restore();
-        } else {
+        if (handle.get("getResourceState").is("isBusy")) {
             keepOut();
             filter.refuseWrites(true);
+        } else {
+            restore();
         }
         pools.get("getPool", pool).call("transactionCompleted", transaction.target(), Status.STATUS_COMMITTED);
     }

@@ -16,15 +16,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.PayaraMicroBuilder;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.War;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Consumers on Payara that use a second data source. The outbox is in {@code shop}. {@code legacy}, {@code xa} and
  * {@code auto} lead to another PostgreSQL database, and {@code h2} to one whose driver ignores {@code setReadOnly}.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SecondDataSourceIT {
     /** The circuit breaker would delay the last attempt of each failing event by 15 seconds. */
     private static final String CONFIG = """
@@ -47,22 +52,19 @@ class SecondDataSourceIT {
             outbox.channel.batch.on-quarantine=skip
             """;
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    static Path directory;
+    private Postgres postgres;
+    private Server h2Server;
+    private AppServer server;
+    private ShopClient client;
+    private Connection shop;
+    private Connection legacy;
+    private Connection h2;
+    private String pools;
 
-    private static Postgres postgres;
-    private static Server h2Server;
-    private static PayaraMicro server;
-    private static ShopClient client;
-    private static Connection shop;
-    private static Connection legacy;
-    private static Connection h2;
-    private static String pools;
-
-    private final String id = UUID.randomUUID().toString();
+    private String id;
 
     @BeforeAll
-    static void start() throws Exception {
+    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         postgres = Postgres.builder().config("max_prepared_transactions", "10").start();
         shop = postgres.dataSource().getConnection();
         execute(shop, "CREATE DATABASE legacy");
@@ -78,24 +80,40 @@ class SecondDataSourceIT {
 
         Map<String, String> second = Map.of("URL", url, "user", postgres.user(), "password", postgres.password());
         String driver = postgres.product().dataSourceClass();
-        server = PayaraMicro.builder()
-                .quickStart()
-                .directory(directory)
-                .library(postgres.product().driverJar())
-                .jdbcResource(JdbcResource.of("jdbc/shop", postgres))
-                .jdbcResource(new JdbcResource("jdbc/legacy", driver, second, TwoDatabases.POOL))
-                .jdbcResource(new JdbcResource("jdbc/auto", driver, second, TwoDatabases.POOL))
-                .jdbcResource(new JdbcResource("jdbc/xa", "org.postgresql.xa.PGXADataSource", second, 8))
-                .jdbcResource(JdbcResource.h2(
-                        "jdbc/h2", "jdbc:h2:tcp://localhost:" + h2Server.getPort() + "/mem:second", "sa", "sa"))
-                .deploy(war(), "/shop")
-                .start();
-        client = ShopClient.of(server);
+        server = startServer(
+                directory,
+                war(directory),
+                postgres.product().driverJar(),
+                List.of(
+                        JdbcResource.of("jdbc/shop", postgres),
+                        new JdbcResource("jdbc/legacy", driver, second, TwoDatabases.POOL),
+                        new JdbcResource("jdbc/auto", driver, second, TwoDatabases.POOL),
+                        new JdbcResource("jdbc/xa", "org.postgresql.xa.PGXADataSource", second, 8),
+                        JdbcResource.h2(
+                                "jdbc/h2",
+                                "jdbc:h2:tcp://localhost:" + h2Server.getPort() + "/mem:second",
+                                "sa",
+                                "sa")));
+        client = server instanceof PayaraMicro micro
+                ? ShopClient.of(micro)
+                : new ShopClient(server.uri().resolve("shop/api/"));
         pools = pools();
     }
 
+    AppServer startServer(Path directory, Path war, Path driver, List<JdbcResource> resources) throws IOException {
+        PayaraMicroBuilder payara =
+                PayaraMicro.builder().quickStart().directory(directory).library(driver);
+        resources.forEach(payara::jdbcResource);
+        return payara.deploy(war, "/shop").start();
+    }
+
+    @BeforeEach
+    void chooseAnId() {
+        id = UUID.randomUUID().toString();
+    }
+
     @AfterAll
-    static void stop() throws Exception {
+    void stop() throws Exception {
         for (AutoCloseable each : new AutoCloseable[] {server, h2, legacy, shop, postgres}) {
             if (each != null) {
                 each.close();
@@ -111,7 +129,7 @@ class SecondDataSourceIT {
         assertThat(pools()).isEqualTo(pools);
         assertThat(column(legacy, "SELECT id FROM effect WHERE id LIKE 'rolled-back%'"))
                 .isEmpty();
-        assertThat(Files.readString(server.log()).lines()).noneMatch(line -> line.matches(".*OUTBOX-31[15].*"));
+        assertThat(Files.readString(server.log()).lines()).noneMatch(line -> line.matches(".*OUTBOX-(174|31[15]).*"));
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -211,11 +229,11 @@ class SecondDataSourceIT {
         assertThat(column(h2, rows)).as("rows in H2").isEmpty();
     }
 
-    private static String pools() throws Exception {
+    private String pools() throws Exception {
         return client.get("jobs/legacy") + "\n" + client.get("jobs/auto");
     }
 
-    private static Path war() throws IOException {
+    private static Path war(Path directory) throws IOException {
         String unit = GettingStarted.files()
                 .get("src/main/resources/META-INF/persistence.xml")
                 .replace("<mapping-file>", "<jta-data-source>jdbc/shop</jta-data-source><mapping-file>");
