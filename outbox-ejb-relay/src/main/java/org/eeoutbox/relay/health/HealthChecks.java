@@ -1,17 +1,11 @@
 package org.eeoutbox.relay.health;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Any;
-import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
-import java.lang.annotation.Annotation;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
-import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
@@ -38,30 +32,12 @@ public abstract class HealthChecks {
         return check("outbox-channels", node, RelayHealth::channels, true);
     }
 
-    static void addTo(AfterBeanDiscovery discovery, Supplier<Optional<NodeStatus>> node) {
-        add(discovery, Liveness.Literal.INSTANCE, relay(node));
-        add(discovery, Readiness.Literal.INSTANCE, tables(node));
-        add(discovery, Readiness.Literal.INSTANCE, channels(node));
-    }
-
     private static HealthCheck check(
             String name,
             Supplier<Optional<NodeStatus>> node,
             Function<NodeStatus, Verdict> rule,
             boolean upWhileStarting) {
         return () -> response(name, node.get().map(rule).orElse(Verdict.of(upWhileStarting, "relay", "starting")));
-    }
-
-    private static void add(AfterBeanDiscovery discovery, Annotation kind, HealthCheck check) {
-        discovery
-                .<HealthCheck>addBean()
-                // WARs of one EAR may share what has the same id.
-                .id("outbox-health-" + UUID.randomUUID())
-                .beanClass(HealthChecks.class)
-                .types(HealthCheck.class, Object.class)
-                .qualifiers(kind, Any.Literal.INSTANCE)
-                .scope(ApplicationScoped.class)
-                .produceWith(beans -> check);
     }
 
     private static HealthCheckResponse response(String name, Verdict verdict) {

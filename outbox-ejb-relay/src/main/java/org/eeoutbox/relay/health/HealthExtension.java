@@ -1,10 +1,14 @@
 package org.eeoutbox.relay.health;
 
+import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.BeforeBeanDiscovery;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessProducer;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
+import org.eclipse.microprofile.health.HealthCheck;
 
 /**
  * Adds the checks where MicroProfile Health is there. Beans that the container finds by itself would be classes that it
@@ -22,11 +26,22 @@ public class HealthExtension implements Extension {
         node = Optional.of(status);
     }
 
-    void checks(@Observes AfterBeanDiscovery discovery) {
+    void declare(@Observes BeforeBeanDiscovery discovery) {
         try {
-            HealthChecks.addTo(discovery, () -> node.map(Supplier::get));
+            var _ = HealthCheck.class.getName();
         } catch (LinkageError absent) {
-            // There is no MicroProfile Health, and so nobody who asks.
+            return; // There is no MicroProfile Health, and so nobody who asks.
         }
+        // WARs of one EAR may share what has the same id.
+        discovery
+                .addAnnotatedType(HealthBeans.class, "outbox-health-" + UUID.randomUUID())
+                .add(Dependent.Literal.INSTANCE);
+    }
+
+    <T> void supply(@Observes ProcessProducer<HealthBeans, T> producer) {
+        @SuppressWarnings("unchecked") // Naming HealthCheck in the signature would fail where it is absent.
+        T check = (T) HealthBeans.check(
+                producer.getAnnotatedMember().getJavaMember().getName(), () -> node.map(Supplier::get));
+        producer.configureProducer().produceWith(_ -> check);
     }
 }

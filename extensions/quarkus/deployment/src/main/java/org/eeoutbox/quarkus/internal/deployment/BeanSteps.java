@@ -100,7 +100,8 @@ public class BeanSteps {
                 "org.eeoutbox.relay.channel.EmitterHolder",
                 "org.eeoutbox.relay.delivery.StreamHolder",
                 "org.eeoutbox.relay.ejb.MissingStartup",
-                "org.eeoutbox.relay.ejb.WarRelay");
+                "org.eeoutbox.relay.ejb.WarRelay",
+                "org.eeoutbox.relay.health.HealthBeans");
         return Stream.concat(tenantHooks, others)
                 .map(ExcludedTypeBuildItem::new)
                 .toList();
