@@ -20,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 enum Manual {
     CONSOLE("operations/console.md"),
-    SECURITY("topics/security.md");
+    SECURITY("topics/security.md"),
+    SERVERS("topics/servers.md");
 
     private final String page;
 
@@ -39,12 +40,21 @@ enum Manual {
 
     /** Compiles a class of the page into a WAR and a package, against the Jakarta EE API and the jars of the given classes. */
     void compile(String name, War war, String intoPackage, Class<?>... needed) throws IOException {
+        compile(
+                name,
+                war,
+                intoPackage,
+                Stream.of(needed).map(type -> Classpath.jar(type.getName())).toList());
+    }
+
+    /** The same against the given jars. */
+    void compile(String name, War war, String intoPackage, List<Path> jars) throws IOException {
         Path directory = Files.createTempDirectory(war.path().getParent(), name);
         Path source = Files.writeString(
                 directory.resolve(name + ".java"),
                 block("class " + name).replace("package shop;", "package " + intoPackage + ";"));
-        String classPath = Stream.concat(Stream.of(jakarta.ejb.Stateless.class), Stream.of(needed))
-                .map(type -> Classpath.jar(type.getName()).toString())
+        String classPath = Stream.concat(Stream.of(Classpath.jar(jakarta.ejb.Stateless.class.getName())), jars.stream())
+                .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int exit = ToolProvider.getSystemJavaCompiler()

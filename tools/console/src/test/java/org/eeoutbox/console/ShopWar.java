@@ -134,6 +134,18 @@ final class ShopWar {
         return war.path();
     }
 
+    /** Has the local starter and no login yet. Uses the data source jdbc/shop. */
+    static War local(Path directory) throws IOException {
+        War war = base(directory.resolve("shop.war"), "(?!)", "")
+                .withLibrariesOf(
+                        Path.of("../../integration-tests/servers/quickstart-local/target/shop.war"), jar -> true)
+                .withResource("META-INF/persistence.xml", OWN_DATA_SOURCE);
+        for (Class<?> type : List.of(Shop.class, Payments.class, PaymentReceived.class, Ledger.class)) {
+            war.withClass(type);
+        }
+        return war;
+    }
+
     /** Sends orders to the queue jms/orders, which a message-driven bean reads. */
     static Path withMessageDrivenBean(Path directory) throws IOException {
         War war = base(directory.resolve("shop.war"), "(?!.*(kafka|zstd|lz4|snappy)).*", """
