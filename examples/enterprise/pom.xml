@@ -13,7 +13,6 @@
   </modules>
 
   <properties>
-    <!-- For GlassFish 7.0, which does not run on Java 25. -->
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <outbox.version>0.1.0-SNAPSHOT</outbox.version>

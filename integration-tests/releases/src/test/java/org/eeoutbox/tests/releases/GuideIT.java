@@ -17,7 +17,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
 import org.eeoutbox.lab.Command;
-import org.eeoutbox.lab.Loopback;
 import org.eeoutbox.lab.Maven;
 import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.tests.quickstart.GettingStarted;
@@ -212,22 +211,9 @@ class GuideIT {
                 eventually(() -> assertThat(previous.process().isAlive()).isFalse());
             }
         }
-        server = shop.start(onLoopback(startCommands), "--port " + shop.port(8080));
+        server = shop.start(startCommands, "--port " + shop.port(8080));
         running.add(server);
         awaitLog("ready in");
-    }
-
-    /** The guide's server listens on every interface. */
-    private String onLoopback(String commands) throws IOException {
-        String option = " --prebootcommandfile resources.txt";
-        shop.write("loopback.txt", Loopback.PAYARA_COMMAND);
-        if (commands.contains(option)) {
-            shop.run("cat resources.txt >> loopback.txt");
-        }
-        return commands.replace(option, "")
-                .replace(
-                        "-jar payara-micro.jar",
-                        Loopback.H2_OPTION + " -jar payara-micro.jar --prebootcommandfile loopback.txt");
     }
 
     private String quarantinedId() throws IOException {

@@ -18,7 +18,6 @@ class PayaraMicro7IT extends ServerContract {
     @Override
     URI start(Map<String, String> systemProperties) throws IOException {
         PayaraMicroBuilder builder = PayaraMicro.builder()
-                .version7()
                 .quickStart()
                 .directory(directory)
                 .library(backends.driver())
