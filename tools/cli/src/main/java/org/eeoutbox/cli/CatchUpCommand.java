@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.eeoutbox.internal.operations.EffectNotes;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
@@ -61,6 +62,9 @@ final class CatchUpCommand extends ChangeCommand {
         EventCriteria events = EventCriteria.in(EventState.PUBLISHED)
                 .channel(channel)
                 .between(requireNonNull(from).instant(), requireNonNull(until).instant());
+        if (!intent.dryRun()) {
+            explain(List.of(CatchUpHold.advice(channel, consumer)));
+        }
         CatchUpReport result = operations.catchUp(events, Set.copyOf(types), consumer, intent, this::progress);
         report.catchUp(result, intent.dryRun());
         if (inspection() instanceof EffectNotes notes) {

@@ -12,8 +12,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.eeoutbox.OutboxOperationException;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Parking;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
+import org.eeoutbox.internal.log.LogText;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.audit.Audit;
 import org.eeoutbox.jpa.operations.audit.Decision;
@@ -25,6 +27,7 @@ import org.eeoutbox.jpa.store.copies.RequestRows;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
 import org.eeoutbox.jpa.store.rollout.CatchUpSupport;
 import org.eeoutbox.jpa.store.rollout.RolloutTable;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.operations.BulkOutcome;
 import org.eeoutbox.operations.CatchUpReport;
 import org.eeoutbox.operations.EventCriteria;
@@ -87,18 +90,22 @@ public final class CatchUp {
         HoldOfRun begun = operator.run(
                 "hold the consumer's new events", session -> HoldOfRun.begin(session, ownChannel, criteria, selected));
         hold = begun;
-        CatchUpReport report;
         try {
-            report = queue(types, selected, keysFrom, progress);
+            CatchUpReport report = queue(types, selected, keysFrom, progress);
+            operator.run("release the consumer's new events", begun::finish);
+            return report;
+        } catch (OutboxStoreException failure) {
+            // The hold stays, as if the command had been killed.
+            throw new OutboxStoreException(
+                    "The catch-up has stopped after queueing " + LogText.count(done, "event") + ". "
+                            + failure.getMessage() + " " + CatchUpHold.advice(channel, consumer),
+                    failure);
         } catch (OutboxOperationException refusal) {
-            // After any other failure the hold stays, as if the command had been killed.
             if (done == 0) {
                 operator.run("release the consumer's new events", begun::undo);
             }
             throw refusal;
         }
-        operator.run("release the consumer's new events", begun::finish);
-        return report;
     }
 
     private CatchUpReport queue(

@@ -16,6 +16,7 @@ import org.eeoutbox.jpa.store.presence.NodeReports;
 import org.eeoutbox.jpa.store.presence.ReportTable;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable.Row;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
@@ -69,7 +70,9 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
         table.forget(channel, consumer);
         new SubscriptionTable(session.sql()).stopKeeping(channel, consumer);
         return new Outcome(
-                true, "The status no longer expects the " + subject + ". Its parked events and its inbox stay.");
+                true,
+                "The status no longer expects the " + subject
+                        + ". Its parked events and its inbox stay, also in any tenant's own store.");
     }
 
     private Outcome decide(Session session, boolean paused) throws SQLException {
@@ -84,10 +87,16 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
         Subscription own = found.get().subscription();
         String state = "The consumer '" + consumer + "' of the channel '" + channel + "' is "
                 + (paused ? "paused" : "not paused");
+        String hold = !paused
+                        && new CatchUpHold(session.sql(), own.ownChannel())
+                                .holder()
+                                .isPresent()
+                ? "A catch-up holds this consumer. " + CatchUpHold.advice(channel, consumer)
+                : "";
         if (!(paused
                 ? table.pause(own, Audit.actor(session), Audit.text(session, intent.reason()))
                 : table.resume(own))) {
-            return new Outcome(false, state + "; nothing changed.");
+            return new Outcome(false, hold.isEmpty() ? state + "; nothing changed." : hold);
         }
         List<Row> others = all.stream()
                 .filter(row -> isOfChannel(row) && row.running() && !row.equals(found.get()))
@@ -102,7 +111,7 @@ public record ConsumerActions(String channel, String consumer, Intent intent) {
         return new Outcome(
                 true,
                 state + " now. " + (paused ? afterPause(found.get(), others) : afterResume(found.get(), others))
-                        + channelPaused + idle);
+                        + channelPaused + idle + (hold.isEmpty() ? "" : " " + hold));
     }
 
     private boolean isOfChannel(Row row) {

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.copies.RequestRows;
+import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.jpa.store.state.CatchUpHold.Holder;
 import org.eeoutbox.operations.EventCriteria;
@@ -37,11 +38,14 @@ record HoldOfRun(String channel, Holder own, Optional<Holder> earlier) {
         return new HoldOfRun(channel, own, earlier);
     }
 
+    /** Empty if {@code outboxctl catch-up} cannot express the selection, since a printed command must never select more. */
     private static String options(EventCriteria criteria, Set<String> selected, Instant now) {
-        Set<String> types = new TreeSet<>(selected);
-        criteria.type().ifPresent(types::add);
+        Set<String> types = criteria.type().map(Set::of).orElse(selected);
+        if (RolloutTable.selectsSingleEvents(criteria) || !(selected.isEmpty() || selected.containsAll(types))) {
+            return "";
+        }
         StringBuilder options = new StringBuilder();
-        types.forEach(type -> options.append("--type=" + ShellWord.of(type) + " "));
+        new TreeSet<>(types).forEach(type -> options.append("--type=" + ShellWord.of(type) + " "));
         Instant from = criteria.from().filter(Instant.EPOCH::isBefore).orElse(Instant.EPOCH);
         Instant until = criteria.until().filter(now::isAfter).orElse(now);
         return options + "--from=" + from + " --until=" + until;

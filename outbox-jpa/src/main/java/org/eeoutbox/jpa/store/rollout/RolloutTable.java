@@ -46,6 +46,12 @@ public record RolloutTable(Sql sql) {
         return types.contains(MissedEvents.ANY_TYPE) ? List.of() : types;
     }
 
+    /** Whether a node has recorded that its application has a database for each tenant. Only idempotent consumers show that. */
+    public boolean showsTenantStores() throws SQLException {
+        String query = "SELECT 1 FROM outbox_rollout WHERE remedy = ?";
+        return sql.unlessDenied(any -> sql.exists(query, Remedy.CATCH_UP_IN_EACH_STORE.name()), false);
+    }
+
     /** Whether a consumer is known to have processed events without storing their inbox keys. */
     public boolean hasEffectsWithoutKeys(String channel, String consumer) throws SQLException {
         return newest(channel, consumer).stream()
@@ -79,15 +85,20 @@ public record RolloutTable(Sql sql) {
                         .and(types.isEmpty() ? Fragment.EMPTY : Fragment.in("type", types)));
     }
 
-    private int close(EventCriteria criteria, Instant start, Fragment rows) throws SQLException {
-        if (Stream.of(
+    /** Whether criteria leave out some events of their channel, type and period. */
+    public static boolean selectsSingleEvents(EventCriteria criteria) {
+        return Stream.of(
                         criteria.tenant(),
                         criteria.consumer(),
                         criteria.aggregateType(),
                         criteria.aggregateId(),
                         criteria.id(),
                         criteria.errorKind())
-                .anyMatch(Optional::isPresent)) {
+                .anyMatch(Optional::isPresent);
+    }
+
+    private int close(EventCriteria criteria, Instant start, Fragment rows) throws SQLException {
+        if (selectsSingleEvents(criteria)) {
             return 0;
         }
         Instant until = criteria.until().filter(start::isAfter).orElse(start);

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.log.ShellWord;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.jspecify.annotations.NullMarked;
@@ -32,9 +34,18 @@ public record CatchUpHold(Sql sql, String channel) {
     /**
      * The catch-up that has the hold.
      *
-     * @param options those of {@code outboxctl catch-up} that select its events
+     * @param options those of {@code outboxctl catch-up} that select its events; empty if it has none that do
      */
     public record Holder(Instant since, String actor, String options) {}
+
+    /** Tells an operator what a hold means, and how it ends. */
+    public static String advice(String channel, String consumer) {
+        return "The new events of '" + consumer
+                + "' stay parked until the catch-up has finished. If it fails or is ended,"
+                + " run it again, or give it up with: "
+                + ShellWord.printable(
+                        "outboxctl resume " + ShellWord.of(Parking.channel(channel, consumer)) + " --reason give-up");
+    }
 
     /** Selects constant columns during a hold. */
     public static Fragment select(String columns, String channel) {

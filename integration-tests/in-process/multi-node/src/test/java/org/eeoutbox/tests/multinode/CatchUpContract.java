@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.enterprise.context.ApplicationScoped;
+import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxMessage;
@@ -390,7 +392,7 @@ abstract class CatchUpContract extends Releases {
     @Test
     void aKilledCommandShowsInTheStatusAndRunningItAgainFinishes() throws Exception {
         Release next = missMoreThanOneStep();
-        killACatchUp();
+        killACatchUp(ALL);
         fireAndAwaitTheLedgersTurn(next, new Shop.Placed("z", 2));
 
         assertThat(ledgerSoFar()).doesNotContain("z2");
@@ -409,12 +411,63 @@ abstract class CatchUpContract extends Releases {
     @Test
     void anOperatorCanGiveUpAKilledCommand() throws SQLException {
         Release next = missMoreThanOneStep();
-        killACatchUp();
+        killACatchUp(ALL);
         fireAndAwaitTheLedgersTurn(next, new Shop.Placed("z", 2));
 
         assertThat(operations().resume("orders@ledger", Deployed.WHY).done()).isTrue();
 
         assertThat(ledger()).contains("z2").doesNotContain("z1");
+    }
+
+    @Test
+    void aCommandThatLosesItsConnectionAndResumeBothNameTheHold() throws Exception {
+        Release next = missMoreThanOneStep();
+        AtomicBoolean lost = new AtomicBoolean();
+        DataSource flaky = (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, (_, method, arguments) -> {
+                    if (lost.get() && method.getName().equals("getConnection")) {
+                        throw new SQLException("The database is unreachable.", "08006");
+                    }
+                    return method.invoke(database.operator, arguments);
+                });
+        OutboxOperations remote = new OperationsDatabase(flaky, database.schema).as("olga");
+        String giveUp = "outboxctl resume orders@ledger --reason give-up";
+        assertThatThrownBy(() -> remote.catchUp(ALL, "ledger", Deployed.WHY, _ -> lost.set(true)))
+                .hasMessageStartingWith("The catch-up has stopped after queueing 200 events.")
+                .hasMessageContaining("stay parked")
+                .hasMessageEndingWith(giveUp);
+        fireAndAwaitTheLedgersTurn(next, new Shop.Placed("z", 2));
+
+        assertThat(operations().resumeConsumer("orders", "ledger", Deployed.WHY).explanation())
+                .startsWith("A catch-up holds this consumer.")
+                .endsWith(giveUp);
+        paste(giveUp);
+        assertThat(ledger()).contains("z2");
+    }
+
+    @Test
+    void theCommandNamesTheHoldBeforeItBegins() throws Exception {
+        miss(history("a"));
+        deployLedger();
+
+        assertThat(paste("outboxctl catch-up --channel orders --consumer ledger --from 2000-01-01 --until now"
+                        + " --reason missed --yes"))
+                .containsSubsequence("stay parked until the catch-up has finished", "so far");
+    }
+
+    @Test
+    void aKilledCatchUpOfSomeEventsPrintsNoCommandThatSelectsMore() throws SQLException {
+        miss(history("a"));
+        database.execute("UPDATE outbox_published SET aggregateid = 'acme/a' WHERE sequence = 1");
+        deployLedger();
+
+        for (EventCriteria some :
+                List.of(ALL.tenant("acme"), ALL.aggregateType("order").aggregateId("a"))) {
+            killACatchUp(some);
+
+            assertThat(row("orders@ledger").status().reason()).contains("catch-up", "run it again");
+            assertThat(row("orders@ledger").suggestions()).isEmpty();
+        }
     }
 
     @Test
@@ -472,8 +525,8 @@ abstract class CatchUpContract extends Releases {
                         .isEmpty());
     }
 
-    private void killACatchUp() {
-        assertThatThrownBy(() -> operations().catchUp(ALL, "ledger", Deployed.WHY, progress -> {
+    private void killACatchUp(EventCriteria events) {
+        assertThatThrownBy(() -> operations().catchUp(events, "ledger", Deployed.WHY, progress -> {
                     throw new CancellationException();
                 }))
                 .isInstanceOf(CancellationException.class);
