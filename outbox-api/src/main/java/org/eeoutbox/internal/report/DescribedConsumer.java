@@ -86,14 +86,42 @@ public record DescribedConsumer(Source source, String name, InboxUse inbox, Set<
         return name.equals(other.name) && types.containsAll(other.types);
     }
 
-    /**
-     * Recognizes a renamed consumer by its code.
-     *
-     * @param other that of another node
-     * @return whether both have a method with the same class and name
-     */
-    public boolean sharesMethod(DescribedConsumer other) {
+    /** Recognizes a renamed consumer by its code: both have a method with the same class and name. */
+    boolean sharesMethod(DescribedConsumer other) {
         return !Collections.disjoint(methods, other.methods);
+    }
+
+    /**
+     * {@return whether it takes any of some events}
+     *
+     * @param events as a method selects them
+     */
+    public boolean takesSomeOf(TakenType events) {
+        return types.stream()
+                .anyMatch(each -> overlap(each.type, events.type) && overlap(each.subtype, events.subtype));
+    }
+
+    private static boolean overlap(String one, String other) {
+        return one.isEmpty() || other.isEmpty() || one.equals(other);
+    }
+
+    /**
+     * {@return the consumers that another node has under no name}
+     *
+     * @param node one node's consumers of a channel
+     * @param other those of the other node
+     */
+    public static List<DescribedConsumer> onlyIn(List<DescribedConsumer> node, List<DescribedConsumer> other) {
+        List<DescribedConsumer> lacking = without(other, node);
+        return without(node, other).stream()
+                .filter(each -> lacking.stream().noneMatch(each::sharesMethod))
+                .toList();
+    }
+
+    private static List<DescribedConsumer> without(List<DescribedConsumer> all, List<DescribedConsumer> others) {
+        return all.stream()
+                .filter(each -> others.stream().noneMatch(other -> other.name.equals(each.name)))
+                .toList();
     }
 
     /**

@@ -1,8 +1,11 @@
 package org.eeoutbox.internal.report;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What one run of a node consumes. It never changes, so it is written once and can be cached.
@@ -13,16 +16,40 @@ import java.util.function.Predicate;
  */
 public record NodeDescription(UUID id, String application, List<DescribedConsumer> consumers) {
 
-    /**
-     * Finds the consumers that divide a channel's events with another node.
-     *
-     * @param source the channel as that node reads it
-     * @return none if this node does not read it, or does so in another group
-     */
-    public List<DescribedConsumer> competingFor(DescribedConsumer.Source source) {
+    /** The consumers that divide a channel's events with another node; none if this one reads it in another group. */
+    List<DescribedConsumer> competingFor(DescribedConsumer.Source source) {
         return consumers.stream()
                 .filter(each -> each.source().competesWith(source))
                 .toList();
+    }
+
+    /**
+     * {@return the consumers that divide a channel's events with another node, if this one parks copies for others}
+     *
+     * @param source the channel as that node reads it
+     */
+    public List<DescribedConsumer> sharingCopiesWith(DescribedConsumer.Source source) {
+        return competingFor(source).stream()
+                .filter(each -> each.source().sharesCopies())
+                .toList();
+    }
+
+    /** {@return the consumers of each channel on which this node parks copies for others} */
+    public Map<DescribedConsumer.Source, List<DescribedConsumer>> sharingCopies() {
+        return consumers.stream()
+                .filter(each -> each.source().sharesCopies())
+                .collect(Collectors.groupingBy(DescribedConsumer::source));
+    }
+
+    Optional<DescribedConsumer> find(String ownChannel) {
+        return consumers.stream()
+                .filter(each -> each.ownChannel().equals(ownChannel))
+                .findFirst();
+    }
+
+    /** {@return the application's name as it was configured} */
+    public String shownName() {
+        return application.replaceFirst("^name:", "");
     }
 
     /**
@@ -64,13 +91,7 @@ public record NodeDescription(UUID id, String application, List<DescribedConsume
         return named(application).equals(named(other.application));
     }
 
-    /**
-     * Selects some consumers.
-     *
-     * @param wanted those to keep
-     * @return the same node with only those
-     */
-    public NodeDescription with(Predicate<DescribedConsumer> wanted) {
+    NodeDescription with(Predicate<DescribedConsumer> wanted) {
         return new NodeDescription(
                 id, application, consumers.stream().filter(wanted).toList());
     }

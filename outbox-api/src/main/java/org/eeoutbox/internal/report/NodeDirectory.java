@@ -57,16 +57,14 @@ public interface NodeDirectory {
     Map<UUID, Entry> read(Set<UUID> nodes);
 
     /**
-     * Reads the consumers that no release of their application has removed, and no operator has forgotten. A consumer counts as
-     * removed if a node of the same application reads its channel without it, or has started later and reads another of its channels.
-     * An application is known by its source, or else by its deployment's name without a version.
+     * Reads all descriptions and reports.
      *
-     * @return for each, the last node that has reported it, without its other consumers
+     * @return an empty one if access is denied
      */
-    List<NodeDescription> expected();
+    Registry registry();
 
     /**
-     * Records that consumers stay {@linkplain #expected expected} although a node without them outlives theirs.
+     * Records that consumers are {@linkplain Registry#toKeep kept}, although a node without them may outlive theirs.
      *
      * @param consumers of any running nodes
      */

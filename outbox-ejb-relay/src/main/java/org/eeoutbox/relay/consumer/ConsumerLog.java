@@ -18,6 +18,10 @@ public enum ConsumerLog implements LogMessage {
             390,
             Level.WARNING,
             "This node keeps failing to write %s, from which other nodes learn of its consumers. During a release, those may miss events. Fix the cause; 'outboxctl doctor' names a missing privilege."),
+    AWAITS_OTHER_NODE(
+            391,
+            Level.INFO,
+            "Waiting up to a minute to see whether the node with the consumer '%s' still runs, since the new consumer '%s' cannot start beside it."),
     NODES_DIFFER(
             398,
             Level.INFO,

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.report.FailureSummary;
@@ -54,7 +55,9 @@ abstract class SourceUpgradeContract extends RollingUpgradeContract {
     void bothApplicationsConsumersAreStillExpected() throws Exception {
         restoreTheSources();
 
-        List<NodeDescription> expected = new JdbcNodeDirectory(schema.runner(as("outbox_relay"))).expected();
+        List<NodeDescription> expected = new JdbcNodeDirectory(schema.runner(as("outbox_relay")))
+                .registry()
+                .owed(new NodeDescription(UUID.randomUUID(), "/third", List.of()));
 
         assertThat(expected)
                 .extracting(node -> node.consumers().get(0).name(), NodeDescription::application)

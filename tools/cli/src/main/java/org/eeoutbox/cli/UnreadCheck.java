@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
+import org.eeoutbox.internal.report.DescribedConsumer.TakenType;
 import org.eeoutbox.internal.report.Liveness;
+import org.eeoutbox.internal.report.Registry;
 import org.eeoutbox.jpa.dialect.Finding;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.view.Cause;
@@ -78,8 +80,9 @@ record UnreadCheck(Sql sql) {
                         about(row.getString(1)) + "Events wait for a relay of a newer release.",
                         "Upgrade the nodes that run the relay."),
                 "SELECT DISTINCT channel FROM outbox_waiting WHERE error_kind = 'newer-format'"));
+        Registry registry = directory.reports().registry();
         findings.addAll(sql.list(
-                row -> unknownType(row.getString(1), row.getString(2), row.getLong(3)),
+                row -> unknownType(registry, row.getString(1), row.getString(2), row.getLong(3)),
                 "SELECT channel, type, COUNT(*) FROM outbox_waiting WHERE error_kind = '" + Failed.UNKNOWN_TYPE
                         + "' GROUP BY channel, type ORDER BY 1, 2"
                         + sql.syntax().limit(MAX_TYPES)));
@@ -87,8 +90,13 @@ record UnreadCheck(Sql sql) {
     }
 
     /** For parked events, {@code unknown-types=skip} would also drop the failed ones of every later rollback. */
-    private static Finding unknownType(String channel, String type, long count) {
+    private static Finding unknownType(Registry registry, String channel, String type, long count) {
         String events = "the events of type '" + type + "'. Waiting: " + count + ".";
+        if (registry.isServed(channel, each -> each.takesSomeOf(new TakenType(type, "")))) {
+            return Finding.warning(
+                    about(channel) + "A node lacks the version or the class of " + events,
+                    "Finish the release that reads them, or deploy it again.");
+        }
         if (ParkingChannel.parse(channel).isPresent()) {
             return Finding.warning(
                     about(channel) + "No running node has a method for " + events,

@@ -1,6 +1,7 @@
 package org.eeoutbox.simulation;
 
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,12 +10,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eeoutbox.OutboxConfigurationException;
+import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.simulation.ReleasedCode.Job;
 import org.eeoutbox.simulation.SmallRelease.End;
 import org.eeoutbox.simulation.oracle.Consumer;
@@ -50,6 +54,25 @@ final class ReleaseCluster implements AutoCloseable {
     }
 
     ReleaseNode start(ReleasedCode code, String source, BiConsumer<Consumer, String> calls) {
+        ReleaseNode node = create(code, source, calls);
+        started.add(node);
+        running.put(node, code);
+        nodes().forEach(ReleaseNode::tick);
+        return node;
+    }
+
+    /** Lets the running nodes renew their rows until a starting one has been refused, and throws if it starts. */
+    void expectRefusal(ReleasedCode code, String source) {
+        CompletableFuture<ReleaseNode> starting = CompletableFuture.supplyAsync(
+                () -> create(code, source, (_, _) -> {}), task -> new Thread(task).start());
+        await(List.of(), () -> {
+            skip(Liveness.NODE_RENEWAL);
+            return starting.isDone();
+        });
+        assertThatThrownBy(starting::join).hasRootCauseInstanceOf(OutboxConfigurationException.class);
+    }
+
+    private ReleaseNode create(ReleasedCode code, String source, BiConsumer<Consumer, String> calls) {
         Map<String, String> settings = new HashMap<>(SETTINGS);
         if (!source.isEmpty()) {
             settings.put("outbox.source", source);
@@ -59,16 +82,12 @@ final class ReleaseCluster implements AutoCloseable {
         if (shop.local) {
             beans.add(ReleasedCode.FiresPlacements.class);
         }
-        var node = new ReleaseNode(
+        return new ReleaseNode(
                 "n" + (started.size() + 1),
                 shop.application(beans, settings),
                 shop,
                 calls,
                 () -> System.nanoTime() + skippedNanos.get());
-        started.add(node);
-        running.put(node, code);
-        nodes().forEach(ReleaseNode::tick);
-        return node;
     }
 
     /** A killed node counts as running until {@link #skipHour}. */

@@ -20,8 +20,6 @@ import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.eeoutbox.simulation.ReleaseTrial.Rule;
-import org.eeoutbox.simulation.SmallRelease.Change;
-import org.eeoutbox.simulation.SmallRelease.Part;
 import org.eeoutbox.simulation.host.Databases;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,13 +30,18 @@ class ReleaseTableIT {
     private static final int PARALLEL = 6;
     private static final String SELECTION = System.getProperty("outbox.simulation.releases", "");
 
-    /** Cases in which the user's intent cannot be known, with the words of their limit in the guarantees. */
+    /** Cases in which the user's intent cannot be known, with the words of their limit in the manual. */
     private record Exemption(String limit, Predicate<SmallRelease> cases, Set<Rule> rules) {}
 
-    private static final List<Exemption> EXEMPTIONS = List.of(new Exemption(
-            "Do not change both a consumer's name and its class or method in a rolling release.",
-            release -> release.change() == Change.RENAMED && release.part() == Part.CONSUMER,
-            EnumSet.of(Rule.ONE_NAME_TAKES_EFFECT)));
+    private static final List<Exemption> EXEMPTIONS = List.of(
+            new Exemption(
+                    "if you roll a rename back, stop all nodes for that too",
+                    release -> release.isRefused() && release.course() == SmallRelease.Course.ROLLED_BACK,
+                    EnumSet.of(Rule.ONE_NAME_TAKES_EFFECT)),
+            new Exemption(
+                    "It compares only nodes with the same source",
+                    release -> release.renamesClass() && !release.isRefused(),
+                    EnumSet.of(Rule.ONE_NAME_TAKES_EFFECT)));
 
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final Set<Exemption> used = ConcurrentHashMap.newKeySet();
@@ -68,8 +71,8 @@ class ReleaseTableIT {
 
     @Test
     @Tag("smoke")
-    void eachExemptionIsALimitOfTheGuarantees() throws Exception {
-        assertThat(Files.readString(AlertRules.DOCS.resolve("reference/guarantees.md")))
+    void theManualStatesEachExemption() throws Exception {
+        assertThat(Files.readString(AlertRules.DOCS.resolve("operations/releases.md")))
                 .contains(EXEMPTIONS.stream().map(Exemption::limit).toList());
     }
 

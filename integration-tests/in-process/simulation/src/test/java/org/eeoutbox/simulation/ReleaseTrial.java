@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.eeoutbox.simulation.ReleasedCode.Job;
 import org.eeoutbox.simulation.SmallRelease.Calls;
 import org.eeoutbox.simulation.SmallRelease.Change;
+import org.eeoutbox.simulation.SmallRelease.Course;
 import org.eeoutbox.simulation.SmallRelease.End;
 import org.eeoutbox.simulation.SmallRelease.Transport;
 import org.eeoutbox.simulation.oracle.Consumer;
@@ -89,6 +90,35 @@ final class ReleaseTrial {
             cluster.start(ReleasedCode.WEB, release.sources().web, this::store);
         }
         ReleaseNode old = start(/* released= */ false);
+        if (release.isRefused()) {
+            releaseAfterRefusal(old);
+        } else {
+            roll(old);
+        }
+        if (release.sources().web != null) {
+            restartWorker();
+        }
+    }
+
+    /** Stops the old node first, as the message says, unless the release is given up. A rollback is never refused, so it still rolls. */
+    private void releaseAfterRefusal(ReleaseNode old) {
+        cluster.expectRefusal(ReleasedCode.after(release), release.sources().after);
+        traffic();
+        if (release.course() == Course.WITHDRAWN) {
+            judge();
+            return;
+        }
+        cluster.end(old, release.end());
+        cluster.skipHour();
+        ReleaseNode next = start(/* released= */ true);
+        judge();
+        if (release.course() == Course.ROLLED_BACK) {
+            start(/* released= */ false);
+            end(next);
+        }
+    }
+
+    private void roll(ReleaseNode old) {
         ReleaseNode next = start(/* released= */ true);
         switch (release.course()) {
             case COMPLETED -> end(old);
@@ -103,9 +133,6 @@ final class ReleaseTrial {
                 start(/* released= */ true);
                 end(old);
             }
-        }
-        if (release.sources().web != null) {
-            restartWorker();
         }
     }
 

@@ -85,6 +85,15 @@ record SmallRelease(
         KILLED
     }
 
+    /** The renamed consumer also has another class, so nothing shows that it is the same code. */
+    boolean renamesClass() {
+        return change == Change.RENAMED && part == Part.CONSUMER;
+    }
+
+    boolean isRefused() {
+        return renamesClass() && sources.before.equals(sources.after);
+    }
+
     /** Every combination. Cases with the same {@link #deployments} are neighbours. */
     static List<SmallRelease> all() {
         List<List<Object>> rows = List.of(List.of());

@@ -18,7 +18,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.eeoutbox.OutboxEvent;
 import org.eeoutbox.internal.consumer.Parking;
-import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.relay.CallReport;
 import org.eeoutbox.internal.relay.SlowCall;
@@ -168,10 +167,7 @@ public final class LocalDestination implements Destination {
     private void logUnclaimed(OutboxEvent event, String reason) {
         String channel = shared.channel();
         String name = shared.scheduler().settings().names().of(event);
-        // For parked events, that setting would also drop the failed ones of every later rollback.
-        String remedy = ParkingChannel.parse(channel).isPresent()
-                ? "Deploy a release with its method, or discard it."
-                : "Deploy its consumer, discard it, or set 'outbox.consumer." + channel + ".unknown-types' to 'skip'.";
+        String remedy = "Deploy its consumer, or finish the release that has it. Otherwise see 'outboxctl status'.";
         ConsumerLog.UNCLAIMED.limited(limiter, "", null, name, EventNames.channel(channel), reason, remedy);
     }
 

@@ -1,7 +1,6 @@
 package org.eeoutbox.relay.delivery.presence;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -119,12 +118,12 @@ public final class ChannelNodes {
         for (Release other : releases) {
             List<DescribedConsumer> interested = taking(other.consumers(), type, subtypes);
             interested.forEach(each -> uninterested.remove(each.name()));
-            List<DescribedConsumer> added = onlyIn(interested, served);
+            List<DescribedConsumer> added = DescribedConsumer.onlyIn(interested, served);
             served.addAll(added);
             toProcess.addAll(added);
         }
-        List<DescribedConsumer> toKeepSequence = without(uninterested.values(), own).stream()
-                .filter(ChannelNodes::checksSequences)
+        List<DescribedConsumer> toKeepSequence = uninterested.values().stream()
+                .filter(each -> !has(own, each.name()) && checksSequences(each))
                 .toList();
         return new Owed(toProcess, toKeepSequence, satisfied);
     }
@@ -134,25 +133,8 @@ public final class ChannelNodes {
         return consumer.inbox().idempotent() && !consumer.source().group().equals(DescribedConsumer.Source.LOCAL);
     }
 
-    /** Whether a node with these consumers of a channel parks copies for others, and delivers its own. */
-    static boolean shareCopies(List<DescribedConsumer> consumers) {
-        return !consumers.isEmpty() && consumers.get(0).source().sharesCopies();
-    }
-
-    /** The consumers of one node that another one has under no name. */
-    static List<DescribedConsumer> onlyIn(List<DescribedConsumer> node, List<DescribedConsumer> other) {
-        List<DescribedConsumer> lacking = without(other, node);
-        return without(node, other).stream()
-                .filter(each -> lacking.stream().noneMatch(each::sharesMethod))
-                .toList();
-    }
-
     private static List<DescribedConsumer> taking(List<DescribedConsumer> node, String type, List<String> subtypes) {
         return node.stream().filter(each -> each.takes(type, subtypes)).toList();
-    }
-
-    private static List<DescribedConsumer> without(Collection<DescribedConsumer> all, List<DescribedConsumer> others) {
-        return all.stream().filter(each -> !has(others, each.name())).toList();
     }
 
     private static boolean has(List<DescribedConsumer> consumers, String name) {

@@ -89,11 +89,18 @@ public final class Heartbeat {
         return missedEvents;
     }
 
-    /** Takes the place of the first {@link #beat}. During a release, it waits until the other nodes know this one. */
+    /**
+     * Takes the place of the first {@link #beat}. During a release, it waits until the other nodes know this one.
+     *
+     * @throws org.eeoutbox.OutboxConfigurationException if the {@link StartCheck} refuses this node, which then has registered nothing
+     */
     public void join() {
-        if (!register()) {
+        if (!poll.refresh()) {
             return;
         }
+        new StartCheck(own.node(), directory.get()).run();
+        registered = true;
+        register();
         long known = System.nanoTime() + poll.lease().toNanos();
         // The first poll came before this node's description, and so has listed no nodes.
         boolean listed = poll.isExpired() && poll.refresh();
@@ -108,24 +115,22 @@ public final class Heartbeat {
 
     /** Reads the pauses and the other nodes, and renews what is due. May block on the database. */
     public void beat() {
-        if (register()) {
+        registered = poll.refresh();
+        if (registered) {
+            register();
             rollouts.every(missedEvents.interval(), missedEvents::check);
         }
     }
 
-    private boolean register() {
-        registered = poll.refresh();
-        if (registered) {
-            subscriptions.every(
-                    poll.pauses().hasForeignPause() ? BESIDE_FOREIGN_PAUSE : Liveness.CONSUMER_RENEWAL,
-                    () -> directory.get().register(own.subscriptions()));
-            if (!nodes.listsThisNode()) {
-                description.every(denied ? WHILE_DENIED : AFTER_FAILURE, () -> denied = !nodes.describe());
-            }
-            renewNode();
-            keepIndependent();
+    private void register() {
+        subscriptions.every(
+                poll.pauses().hasForeignPause() ? BESIDE_FOREIGN_PAUSE : Liveness.CONSUMER_RENEWAL,
+                () -> directory.get().register(own.subscriptions()));
+        if (!nodes.listsThisNode()) {
+            description.every(denied ? WHILE_DENIED : AFTER_FAILURE, () -> denied = !nodes.describe());
         }
-        return registered;
+        renewNode();
+        keepIndependent();
     }
 
     private void keepIndependent() {

@@ -1,7 +1,9 @@
 package org.eeoutbox.relay.delivery.presence;
 
 import java.time.Duration;
-import java.util.Comparator;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,12 +14,12 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eeoutbox.internal.log.LogLimiter;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
+import org.eeoutbox.internal.report.Registry;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Describes this node to the others, and caches which consumers they run. {@link HeartbeatPoll} supplies the running nodes and the
  * time, and decides for how long the cache is valid. Thread-safe.
  *
- * <p>Another application's consumer counts while it is stopped too, since only its own next release or {@code forget} removes it.
- * So does a kept consumer, which {@link IndependentConsumers} has found, until {@code forget}.
+ * <p>The {@link Registry} decides whose consumers count. This class decides when it is read, and how long a difference has lasted.
  */
 public final class OtherNodes {
 
@@ -48,20 +49,19 @@ public final class OtherNodes {
     // Only listed and notListed use the following fields, and the poll calls them under its monitor.
     private final Map<UUID, NodeDirectory.Entry> descriptions = new HashMap<>();
     private final Map<UUID, Long> seenAt = new HashMap<>();
-    private final IndependentConsumers independent;
     private Set<UUID> runningIds = Set.of();
     private Set<String> kept = Set.of();
     private @Nullable Long silenceCountsFrom;
-    private List<NodeDescription> stoppedElsewhere = List.of();
-    private long stoppedReadAt;
+    private Registry reported = Registry.EMPTY;
+    private long reportedReadAt;
+    private boolean owesStopped;
+    private Map<DescribedConsumer, Duration> candidates = Map.of();
+    private final Map<String, Long> candidateSince = new HashMap<>();
 
     /** Reaches no database. {@code tables} supplies those of the default store. */
     public OtherNodes(NodeDescription own, Supplier<NodeDirectory> tables) {
         this.own = own;
-        this.shared = own.consumers().stream()
-                .filter(each -> each.source().sharesCopies())
-                .collect(Collectors.groupingBy(DescribedConsumer::source));
-        this.independent = new IndependentConsumers(shared);
+        this.shared = own.sharingCopies();
         this.tables = tables;
     }
 
@@ -137,11 +137,11 @@ public final class OtherNodes {
         }
         boolean changed = !others.equals(runningIds) || !keptNow.equals(kept);
         if (!own.hasConfiguredName() && keptNow.isEmpty()) {
-            stoppedElsewhere = List.of();
+            reported = Registry.EMPTY; // No consumer that is down is owed a copy.
         } else if (areRelevant() && (changed || afterLease || isForgettingDue(now))) {
             // After the lease's end, a node may have come and gone unseen.
-            stoppedElsewhere = readStoppedElsewhere(others, keptNow);
-            stoppedReadAt = now;
+            reported = tables.get().registry();
+            reportedReadAt = now;
             changed = true;
         }
         runningIds.forEach(id -> seenAt.put(id, now));
@@ -151,72 +151,58 @@ public final class OtherNodes {
             descriptions.keySet().retainAll(seenAt.keySet());
             runningIds = others;
             kept = keptNow;
-            runningOrStopping = byChannel(seenAt.keySet());
-            running = byChannel(others);
-            independent.compareWith(
-                    newestFirst(others).stream()
-                            .filter(node -> !node.isOtherApplicationThan(own))
-                            .toList(),
-                    now);
+            Registry registry = whileRunning(others);
+            runningOrStopping = byChannel(whileRunning(seenAt.keySet()));
+            running = byChannel(registry);
+            owesStopped = registry.owed(own).stream()
+                    .filter(node -> !others.contains(node.id()))
+                    .anyMatch(node -> !Collections.disjoint(node.sharingCopies().keySet(), shared.keySet()));
+            candidates = registry.toKeep(own);
+            candidateSince
+                    .keySet()
+                    .retainAll(candidates.keySet().stream()
+                            .map(DescribedConsumer::ownChannel)
+                            .collect(Collectors.toSet()));
         }
-        toKeep = independent.besides(kept, now);
+        toKeep = candidates.entrySet().stream()
+                .filter(each ->
+                        now - candidateSince.computeIfAbsent(each.getKey().ownChannel(), _ -> now)
+                                >= each.getValue().toNanos())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private boolean isForgettingDue(long now) {
-        return !stoppedElsewhere.isEmpty() && now - stoppedReadAt >= Liveness.NODE_RENEWAL.toNanos();
+        return owesStopped && now - reportedReadAt >= Liveness.NODE_RENEWAL.toNanos();
     }
 
-    /** Leaves out a consumer that this node has too, and that therefore still runs. */
-    private List<NodeDescription> readStoppedElsewhere(Set<UUID> others, Set<String> keptNow) {
-        Set<String> here =
-                own.consumers().stream().map(DescribedConsumer::ownChannel).collect(Collectors.toSet());
-        return tables.get().expected().stream()
-                .filter(node -> !others.contains(node.id()))
-                .map(node -> node.with(each -> node.isOtherApplicationThan(own) || keptNow.contains(each.ownChannel())))
-                .map(node -> node.with(each -> shared.containsKey(each.source()) && !here.contains(each.ownChannel())))
-                .filter(node -> !node.consumers().isEmpty())
-                .toList();
+    private Registry whileRunning(Set<UUID> others) {
+        List<NodeDirectory.Entry> nodes = new ArrayList<>(List.of(new NodeDirectory.Entry(own, Instant.EPOCH)));
+        others.stream().filter(descriptions::containsKey).forEach(id -> nodes.add(descriptions.get(id)));
+        return reported.with(nodes, kept);
     }
 
-    private List<NodeDescription> newestFirst(Set<UUID> ids) {
-        return descriptions.values().stream()
-                .sorted(Comparator.comparing(NodeDirectory.Entry::describedAt).reversed())
-                .map(NodeDirectory.Entry::node)
-                .filter(node -> ids.contains(node.id()))
-                .toList();
-    }
-
-    private Map<String, ChannelNodes> byChannel(Set<UUID> ids) {
-        List<NodeDescription> newestFirst = newestFirst(ids);
+    private Map<String, ChannelNodes> byChannel(Registry registry) {
+        List<NodeDescription> owed = registry.owed(own);
         Map<String, ChannelNodes> channels = new HashMap<>();
-        shared.forEach((source, consumers) ->
-                channels.put(source.channel(), new ChannelNodes(consumers, releases(source, newestFirst))));
+        shared.forEach((source, consumers) -> channels.put(
+                source.channel(),
+                new ChannelNodes(
+                        consumers,
+                        owed.stream()
+                                .map(node -> release(node, source))
+                                .filter(each -> !each.consumers().isEmpty())
+                                .distinct()
+                                .toList())));
         return channels;
     }
 
-    /** A stopped consumer that is not kept counts only while no node of its application reads the channel, since such a node has replaced it. */
-    private List<ChannelNodes.Release> releases(DescribedConsumer.Source source, List<NodeDescription> nodes) {
-        Set<String> reading = nodes.stream()
-                .filter(node -> !node.competingFor(source).isEmpty())
-                .map(NodeDescription::application)
-                .collect(Collectors.toSet());
-        Stream<NodeDescription> stopped = stoppedElsewhere.stream()
-                .map(node -> reading.contains(node.application()) ? node.with(this::isKept) : node);
-        return Stream.concat(nodes.stream(), stopped)
-                .map(node -> {
-                    List<DescribedConsumer> consumers = node.competingFor(source);
-                    return new ChannelNodes.Release(
-                            consumers,
-                            node.isOtherApplicationThan(own)
-                                    || consumers.stream().anyMatch(this::isKept));
-                })
-                .filter(each -> ChannelNodes.shareCopies(each.consumers()))
-                .distinct()
-                .toList();
-    }
-
-    private boolean isKept(DescribedConsumer consumer) {
-        return kept.contains(consumer.ownChannel());
+    private ChannelNodes.Release release(NodeDescription node, DescribedConsumer.Source source) {
+        List<DescribedConsumer> consumers = node.sharingCopiesWith(source);
+        return new ChannelNodes.Release(
+                consumers,
+                node.isOtherApplicationThan(own)
+                        || consumers.stream().anyMatch(each -> kept.contains(each.ownChannel())));
     }
 
     /** The consumers, here or on other running nodes, that have to be recorded as kept. */

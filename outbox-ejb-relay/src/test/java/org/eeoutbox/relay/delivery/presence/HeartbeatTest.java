@@ -18,6 +18,7 @@ import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
+import org.eeoutbox.internal.report.Registry;
 import org.junit.jupiter.api.Test;
 
 /** How a node joins and leaves a release, in which it alone has the consumer "mail". */
@@ -144,8 +145,8 @@ class HeartbeatTest implements NodeDirectory {
     }
 
     @Override
-    public List<NodeDescription> expected() {
-        return List.of();
+    public Registry registry() {
+        return Registry.EMPTY;
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.eeoutbox.internal.consumer.Subscription;
 import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
+import org.eeoutbox.internal.report.Registry;
 import org.junit.jupiter.api.Test;
 
 /** When a node describes itself, and for how long it counts on another node. */
@@ -94,8 +95,8 @@ class OtherNodesTest implements NodeDirectory {
     }
 
     @Override
-    public List<NodeDescription> expected() {
-        return List.of();
+    public Registry registry() {
+        return Registry.EMPTY;
     }
 
     @Override

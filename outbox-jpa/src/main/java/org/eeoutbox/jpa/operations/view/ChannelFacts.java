@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param unclaimed the state if no relay claims the channel: unserved, paused or external
  * @param catchUp the unfinished catch-up that holds this parking channel
  * @param oldest the event that has been ready for longest, which is {@code lag}
+ * @param typeIsServed whether a running consumer takes the oldest event that waits as unknown, though not in its version on every node
  * @param toReplay the nodes with a wrong destination that run, or whose events the history still has
  */
 record ChannelFacts(
@@ -39,6 +40,7 @@ record ChannelFacts(
         ChannelWaits waits,
         @Nullable Events quarantine,
         ReportedFacts reported,
+        boolean typeIsServed,
         List<WrongDestination> toReplay) {
 
     static final String FIRST_CALL_FAILED = "first-call-failed";
@@ -75,6 +77,21 @@ record ChannelFacts(
     @Nullable
     Events waiting(String errorKind) {
         return waits.byKind().get(errorKind);
+    }
+
+    /** The events that a node has left because it reads only an older version, if they have waited long or if they have not. */
+    @Nullable
+    Events awaitingVersion(boolean late) {
+        Events events = typeIsServed ? waiting(Failed.UNKNOWN_TYPE) : null;
+        return events != null && events.example().occurredAt().isBefore(now.minus(OverviewQuery.MAX_LAG)) == late
+                ? events
+                : null;
+    }
+
+    /** Whether the events that have just begun to wait for a newer node explain all blocked aggregates. */
+    boolean onlyAwaitsVersion() {
+        Events events = awaitingVersion(/* late= */ false);
+        return events != null && events.count() >= counts.blocked().value();
     }
 
     /** A consumer's calls concern its channel's row only while that has reserved events. */

@@ -14,10 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.eeoutbox.EventMetadata;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.consumer.ReprocessRequest;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.DiagnosedOverview.Failing;
+import org.eeoutbox.internal.payload.Subtypes;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.Reception;
 import org.eeoutbox.jpa.jdbc.Fragment;
@@ -36,6 +38,7 @@ import org.eeoutbox.jpa.store.backlog.RequestedWaits;
 import org.eeoutbox.jpa.store.presence.NodeReports;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable;
 import org.eeoutbox.jpa.store.presence.WrongDestination;
+import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
@@ -43,6 +46,7 @@ import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.ConsumerPause;
 import org.eeoutbox.operations.Count;
 import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.spi.OutboxStore.Failed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,7 +121,12 @@ public record OverviewQuery(
     }
 
     private StatusRow.Index index(Set<String> names, Map<String, Registration> registered) throws SQLException {
-        StatusRow.Index all = new StatusRow.Index(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
+        StatusRow.Index all = new StatusRow.Index(
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new HashSet<>(),
+                reports.registry(),
+                new RolloutTable(sql).showsTenantStores());
         consumers.forEach(row -> all.subscriptions().put(row.subscription().ownChannel(), row));
         for (String name : names) {
             all.facts().put(name, read(name, registered.get(name)));
@@ -216,7 +225,19 @@ public record OverviewQuery(
                 waits,
                 quarantine,
                 ReportedFacts.of(channel, reports),
+                isServed(channel, waits.byKind().get(Failed.UNKNOWN_TYPE)),
                 toReplay(channel));
+    }
+
+    private boolean isServed(String channel, @Nullable Events unknown) throws SQLException {
+        if (unknown == null) {
+            return false;
+        }
+        Map<String, String> headers =
+                new EventReader(sql).headers(unknown.example().id());
+        List<String> subtypes = Subtypes.of(EventMetadata.of(Map.of(), headers));
+        return reports.registry()
+                .isServed(channel, each -> each.takes(unknown.example().type(), subtypes));
     }
 
     private List<WrongDestination> toReplay(String channel) throws SQLException {

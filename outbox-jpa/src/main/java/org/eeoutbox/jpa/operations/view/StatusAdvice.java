@@ -13,6 +13,7 @@ import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.FailureSummary;
 import org.eeoutbox.internal.report.Reception;
+import org.eeoutbox.internal.report.Registry;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.store.presence.NodeReports.OnNode;
@@ -125,6 +126,22 @@ record StatusAdvice(
         return "Somebody else with the same group.id holds " + foreign.held() + " of its "
                 + LogText.count(foreign.total(), "partition")
                 + ". Give that application its own group, then replay the missed events at their producer.";
+    }
+
+    String nameShared() {
+        Registry.Clash clash = row.sharedName().orElseThrow();
+        return "'" + clash.node().shownName() + "' and '" + clash.otherNode().shownName()
+                + "' have different consumers of this name, so each gets only some events. Rename one of them.";
+    }
+
+    String awaitsVersion() {
+        EventInfo event = events().example();
+        return counted() + " must wait for a node that reads version " + event.version() + " of '" + event.type()
+                + "'. Finish the release that has it, or deploy that again.";
+    }
+
+    String removedWithTenants() {
+        return "No running node reports this consumer, and this store has no events for it. The tenants' stores may have some, so discard them there.";
     }
 
     String replayNeeded() {

@@ -31,6 +31,8 @@ record StatusCommands(
     /** Another producer's id may look like an option, or like the name of a file of arguments. */
     private static final Pattern PLAIN_ID = Pattern.compile("\\w[\\w.:/-]{0,254}");
 
+    private static final String IN_TENANT_STORES = "in each tenant's store, which may have its parked events";
+
     List<Suggestion> show() {
         return events == null ? List.of() : List.of(showEvent());
     }
@@ -59,16 +61,32 @@ record StatusCommands(
         if (!requireNonNull(row.reported().missing())
                 .node()
                 .mayBeRetired(row.own().now())) {
-            return List.of();
+            String find = "outboxctl find --channel " + subject() + " --state pending";
+            return row.all().hasTenantStores()
+                    ? List.of(new Suggestion(IN_TENANT_STORES, ShellWord.printable(find)))
+                    : List.of();
         }
-        Suggestion forget = preview("if it was removed", "forget " + subject(), "removed on purpose");
-        boolean hasEvents = row.own().oldest() != null || row.own().holdsEventsBack();
-        String when = LogText.of(Liveness.NODE_RENEWAL.multipliedBy(2)) + " later, for its parked events";
-        return hasEvents ? List.of(forget, discard(when, "", "now")) : List.of(forget);
+        List<Suggestion> commands = new ArrayList<>();
+        commands.add(preview("if it was removed", "forget " + subject(), "removed on purpose"));
+        String later = LogText.of(Liveness.NODE_RENEWAL.multipliedBy(2)) + " later, ";
+        if (row.own().oldest() != null || row.own().holdsEventsBack()) {
+            commands.add(discard(later + "for its parked events", "", "now"));
+        }
+        if (row.all().hasTenantStores()) {
+            commands.add(discard(later + IN_TENANT_STORES, "", "now"));
+        }
+        return commands;
+    }
+
+    List<Suggestion> discardInTenantStores() {
+        return List.of(discard(IN_TENANT_STORES, "", "now"));
     }
 
     List<Suggestion> finishCatchUp() {
         String options = requireNonNull(row.own().catchUp()).options();
+        if (options.isEmpty()) {
+            return List.of();
+        }
         return List.of(preview(
                 "if its catch-up has stopped",
                 "catch-up --channel " + subject() + " " + options,

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.report.Reception;
+import org.eeoutbox.internal.report.Registry;
 import org.eeoutbox.jpa.store.presence.ReportedNode;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable.Row;
 
@@ -21,8 +22,14 @@ record StatusRow(ChannelFacts own, Index all) {
      *
      * @param subscriptions by the name of the consumer's row
      * @param troubled the names of the rows whose own events or reports need attention
+     * @param hasTenantStores whether an application is known to have a database for each tenant
      */
-    record Index(SortedMap<String, ChannelFacts> facts, SortedMap<String, Row> subscriptions, Set<String> troubled) {}
+    record Index(
+            SortedMap<String, ChannelFacts> facts,
+            SortedMap<String, Row> subscriptions,
+            Set<String> troubled,
+            Registry registry,
+            boolean hasTenantStores) {}
 
     ReportedFacts reported() {
         return own.reported();
@@ -43,6 +50,10 @@ record StatusRow(ChannelFacts own, Index all) {
 
     private Optional<Row> subscription() {
         return Optional.ofNullable(all.subscriptions().get(own.name()));
+    }
+
+    Optional<Registry.Clash> sharedName() {
+        return all.registry().sharedName(own.name());
     }
 
     Optional<ReportedNode> failingPublisher() {

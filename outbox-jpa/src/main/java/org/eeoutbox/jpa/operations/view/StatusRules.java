@@ -55,7 +55,8 @@ final class StatusRules {
                     .then(Cause.NOT_RECEIVING, REPORTED_DEGRADED, StatusAdvice::notReceiving),
             when(row -> row.reported().foreignPartitions() != null)
                     .then(Cause.GROUP_SHARED, REPORTED_DEGRADED, StatusAdvice::groupShared),
-
+            when(row -> row.sharedName().isPresent())
+                    .then(Cause.NAME_SHARED, REPORTED_DEGRADED, StatusAdvice::nameShared),
             // These would explain a backlog.
             when(row -> row.failingPublisher().isPresent())
                     .then(Cause.PUBLISHING_FAILS, REPORTED_DEGRADED, StatusAdvice::publishingFails),
@@ -75,7 +76,11 @@ final class StatusRules {
                     .then(Cause.BROKER_BACKLOG, REPORTED_LAGGING, StatusAdvice::brokerBacklog, StatusCommands::retry),
             whenEvents(own -> own.waits().failing())
                     .then(Cause.KEEPS_FAILING, DEGRADED, StatusAdvice::keepsFailing, StatusCommands::retry),
-            whenWaiting(Failed.UNKNOWN_TYPE)
+            whenEvents(own -> own.awaitingVersion(/* late= */ true))
+                    .then(Cause.UNKNOWN_TYPE, DEGRADED, StatusAdvice::awaitsVersion),
+            whenEvents(own -> own.awaitingVersion(/* late= */ false))
+                    .then(Cause.UNKNOWN_TYPE, OK, StatusAdvice::awaitsVersion),
+            whenEvents(own -> own.typeIsServed() ? null : own.waiting(Failed.UNKNOWN_TYPE))
                     .then(Cause.UNKNOWN_TYPE, DEGRADED, StatusAdvice::unknownType, StatusCommands::discardType),
             whenWaiting(Failed.WRONG_STORE).then(Cause.WRONG_STORE, DEGRADED, StatusAdvice::wrongStore),
             when(row -> row.own().hasOnlyBacklog() && !row.isOfAbsentConsumer())
@@ -88,7 +93,8 @@ final class StatusRules {
             whenEvents(own -> own.waits().commonestFailure())
                     .then(Cause.RETRYING, OK, StatusAdvice::retrying, StatusCommands::retry),
             when(row -> row.own().isLate()).then(Cause.RETRYING, LAGGING, StatusAdvice::blocked),
-            when(row -> row.own().holdsEventsBack()).then(Cause.RETRYING, DEGRADED, StatusAdvice::blocked),
+            when(row -> row.own().holdsEventsBack() && !row.own().onlyAwaitsVersion())
+                    .then(Cause.RETRYING, DEGRADED, StatusAdvice::blocked),
 
             // The row's unpublished events are sound.
             when(row -> !row.own().toReplay().isEmpty())
@@ -101,6 +107,8 @@ final class StatusRules {
                     .then(Cause.SEE_CONSUMER, CONSUMER_DEGRADED, StatusAdvice::seeConsumers),
             when(row -> row.isOfAbsentConsumer() && row.own().oldest() != null)
                     .then(Cause.NONE, OK, StatusAdvice::awaitsNode),
+            when(row -> row.isOfAbsentConsumer() && row.all().hasTenantStores())
+                    .then(Cause.NONE, OK, StatusAdvice::removedWithTenants, StatusCommands::discardInTenantStores),
             when(row -> row.lacksEvidence() && !row.wasRemoved()).then(Cause.NONE, UNKNOWN, StatusAdvice::unknown),
             when(StatusRow::lacksEvidence).then(Cause.NONE, OK, StatusAdvice::removed),
             when(row -> true).then(Cause.NONE, OK, StatusAdvice::healthy));

@@ -14,6 +14,7 @@ import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
+import org.eeoutbox.internal.report.Registry;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.jdbc.SqlRunner;
@@ -80,8 +81,8 @@ public final class JdbcNodeDirectory implements NodeDirectory {
     }
 
     @Override
-    public List<NodeDescription> expected() {
-        return runner.read(FAILURE, sql -> new ConsumerDirectory(sql).reports().expected());
+    public Registry registry() {
+        return runner.read(FAILURE, sql -> new ConsumerDirectory(sql).reports().registry());
     }
 
     @Override

@@ -13,23 +13,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.eeoutbox.internal.operations.NodeSummary;
 import org.eeoutbox.internal.report.ConsumerReport;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
 import org.eeoutbox.internal.report.Liveness;
-import org.eeoutbox.internal.report.NodeDescription;
 import org.eeoutbox.internal.report.NodeDirectory;
-import org.eeoutbox.internal.report.NodeReport;
-import org.eeoutbox.internal.report.Reception;
+import org.eeoutbox.internal.report.RegisteredNode;
+import org.eeoutbox.internal.report.Registry;
 
-/** All nodes' reports at one moment, and what follows from them about each consumer. Immutable. */
+/** All nodes' reports at one moment, with their {@link Registry}. Immutable. */
 public final class NodeReports {
 
     /** For tables without reports, and for a user who may not read them. */
-    public static final NodeReports NONE = new NodeReports(Instant.EPOCH, List.of(), List.of(), Map.of(), Set.of());
+    public static final NodeReports NONE = new NodeReports(Instant.EPOCH, List.of(), List.of(), Map.of(), Map.of());
 
     /** How long a node that is gone stays in the list, unless it was the last to run a consumer. */
     private static final Duration LISTED = Duration.ofMinutes(10);
@@ -43,10 +40,7 @@ public final class NodeReports {
     private final Instant now;
     private final List<ReportedNode> nodes;
     private final List<Unreported> unreported;
-    private final Map<UUID, NodeDirectory.Entry> descriptions;
-
-    /** The own channels of the consumers that stay until an operator forgets them, or until they are renamed. */
-    private final Set<String> kept;
+    private final Registry registry;
 
     /** By the consumer's own channel, such as {@code orders@billing}. */
     private final Map<String, List<OnNode>> consumers = new TreeMap<>();
@@ -56,17 +50,23 @@ public final class NodeReports {
     private final Set<String> unreportedChannels = new HashSet<>();
     private final ReaderGroups groups;
 
-    /** The results of {@link #continues} by the two nodes' ids, since a node may have a thousand consumers. */
-    private final Map<List<UUID>, Boolean> continuations = new ConcurrentHashMap<>();
-
+    /** {@code keptByConsumer} has each consumer that has ever started. */
     NodeReports(
             Instant now,
             List<ReportedNode> nodes,
             List<Unreported> unreported,
             Map<UUID, NodeDirectory.Entry> descriptions,
-            Set<String> kept) {
-        this.descriptions = descriptions;
-        this.kept = kept;
+            Map<String, Boolean> keptByConsumer) {
+        Map<UUID, RegisteredNode> registered = new HashMap<>();
+        descriptions.forEach((id, entry) -> registered.put(id, new RegisteredNode(entry, null, Instant.EPOCH, false)));
+        for (ReportedNode node : nodes) {
+            UUID id = node.report().id();
+            registered.put(
+                    id, new RegisteredNode(descriptions.get(id), node.report(), node.seenAt(), node.isRunning(now)));
+        }
+        Set<String> kept = new HashSet<>(keptByConsumer.keySet());
+        kept.removeIf(name -> !keptByConsumer.getOrDefault(name, false));
+        this.registry = new Registry(registered.values(), keptByConsumer.keySet(), kept);
         this.now = now;
         this.nodes = nodes;
         this.unreported = unreported;
@@ -87,6 +87,11 @@ public final class NodeReports {
 
     private static <T> void add(Map<String, List<T>> index, String key, T value) {
         index.computeIfAbsent(key, any -> new ArrayList<>()).add(value);
+    }
+
+    /** A node counts as running in it while it renews its report. */
+    public Registry registry() {
+        return registry;
     }
 
     public List<ReportedNode> running() {
@@ -157,97 +162,16 @@ public final class NodeReports {
 
     /** A consumer's last report, if all its reporting nodes are gone and no release of its application has removed it. */
     public Optional<OnNode> lastOfMissing(String ownChannel) {
-        return runningWith(ownChannel).isEmpty()
-                ? latest(ownChannel).filter(last -> !wasRemoved(last))
-                : Optional.empty();
+        return registry.presence(ownChannel) == Registry.Presence.DOWN ? latest(ownChannel) : Optional.empty();
     }
 
     /** The last reports of the kept consumers that no node runs. */
     public List<ConsumerReport> keptWhileDown() {
-        return kept.stream()
-                .sorted()
+        return consumers.keySet().stream()
+                .filter(registry::isKept)
                 .flatMap(name -> lastOfMissing(name).stream())
                 .map(OnNode::consumer)
                 .toList();
-    }
-
-    /** Each consumer that no release has removed and no operator has forgotten, as the last node that reported it has described it. */
-    List<NodeDescription> expected() {
-        List<NodeDescription> found = new ArrayList<>();
-        for (String name : consumers.keySet()) {
-            latest(name)
-                    .filter(last -> !wasRemoved(last))
-                    .map(last -> descriptions.get(last.node().report().id()))
-                    .ifPresent(entry -> found.add(
-                            entry.node().with(each -> each.ownChannel().equals(name))));
-        }
-        return found;
-    }
-
-    /** Whether another release of the consumer's application has outlived the consumer's last node. */
-    private boolean wasRemoved(OnNode last) {
-        return nodes.stream()
-                .filter(node ->
-                        node.isRunning(now) || node.seenAt().isAfter(last.node().seenAt()))
-                .filter(node -> reportsOf(last.consumer().ownChannel())
-                        .noneMatch(each ->
-                                each.node().report().id().equals(node.report().id())))
-                .anyMatch(node -> replaces(node, last));
-    }
-
-    /**
-     * Whether a node that may be of the same application reads the consumer's events without it, or has started later and continues one of
-     * its node's other channels. The name alone is not enough, since many applications are called ROOT.
-     */
-    private boolean replaces(ReportedNode node, OnNode last) {
-        NodeDirectory.Entry before = descriptions.get(last.node().report().id());
-        NodeDirectory.Entry after = descriptions.get(node.report().id());
-        if (kept.contains(last.consumer().ownChannel())) {
-            return before != null && after != null && renames(after.node(), before.node(), last.consumer());
-        }
-        if (before == null || after == null) {
-            return hasTakenOver(node.report(), last);
-        }
-        if (after.node().isOtherApplicationThan(before.node())) {
-            return false;
-        }
-        Predicate<ConsumerReport> competes =
-                each -> groups.compete(before.node().id(), after.node().id(), each.channel());
-        return competes.test(last.consumer())
-                || (after.node().hasNameOf(before.node())
-                        && after.describedAt().isAfter(before.describedAt())
-                        && continues(node.report(), last, competes));
-    }
-
-    /** Whether a node runs a method of another node's consumer under a new name. */
-    private static boolean renames(NodeDescription after, NodeDescription before, ConsumerReport consumer) {
-        return before.consumers().stream()
-                .filter(each -> each.ownChannel().equals(consumer.ownChannel()))
-                .anyMatch(old -> after.competingFor(old.source()).stream().anyMatch(old::sharesMethod));
-    }
-
-    /**
-     * Decides for nodes without a description by whether one has the other's remaining consumers
-     * or its local channel. Publishing a broker's channel is not enough, since its producer may share the tables.
-     */
-    private boolean hasTakenOver(NodeReport node, OnNode last) {
-        if (last.consumer().intake().reception() == Reception.LOCAL
-                && node.destinations().containsKey(last.consumer().channel())) {
-            return true;
-        }
-        return continues(
-                node,
-                last,
-                each -> reportsOf(each.ownChannel())
-                        .anyMatch(other -> other.node().report().id().equals(node.id())));
-    }
-
-    /** Whether a node continues the work of any consumer of another node. The test must be the same for the same two nodes. */
-    private boolean continues(NodeReport node, OnNode last, Predicate<ConsumerReport> test) {
-        NodeReport before = last.node().report();
-        return continuations.computeIfAbsent(
-                List.of(node.id(), before.id()),
-                ids -> before.consumers().stream().anyMatch(test));
     }
 
     /** The nodes that have been gone for a while, and are no missing consumer's last one. */

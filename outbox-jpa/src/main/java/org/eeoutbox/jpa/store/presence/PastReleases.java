@@ -41,16 +41,21 @@ record PastReleases(Sql sql) {
                 .toList();
     }
 
-    /** Selects the nodes for which newer descriptions have every consumer and type that may be owed a copy. */
+    /**
+     * Selects the nodes for which newer descriptions have every consumer and type that may be owed a copy, and show
+     * that a named application has had each of its consumers.
+     */
     List<UUID> superseded(List<UUID> nodes) throws SQLException {
         if (nodes.isEmpty()) {
             return nodes;
         }
         Set<Use> seen = new HashSet<>();
+        Set<List<String>> hasRun = new HashSet<>();
         Set<UUID> needed = new HashSet<>();
         for (NodeDescription node : newestFirst()) {
             for (DescribedConsumer each : node.consumers()) {
-                if (seen.addAll(usesOf(each))) {
+                boolean newest = node.hasConfiguredName() && hasRun.add(List.of(node.application(), each.ownChannel()));
+                if (seen.addAll(usesOf(each)) || newest) {
                     needed.add(node.id());
                 }
             }

@@ -69,7 +69,7 @@ final class ReaderGroups {
     }
 
     /** Whether two described nodes read a channel in the same group. */
-    boolean compete(UUID one, UUID other, String channel) {
+    private boolean compete(UUID one, UUID other, String channel) {
         String group = groups.get(new Reader(one, channel));
         return group != null && group.equals(groups.get(new Reader(other, channel)));
     }

@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -206,7 +205,7 @@ public record ReportTable(Sql sql) {
                     ? isStarting(other, descriptions.get(other.id()))
                     : (same.stopped() || same.isRunning(now));
         });
-        Set<String> kept = sql.unlessDenied(any -> new SubscriptionTable(sql).kept(), Set.of());
+        Map<String, Boolean> kept = sql.unlessDenied(any -> new SubscriptionTable(sql).keptByConsumer(), Map.of());
         return new NodeReports(now, List.copyOf(nodes.values()), others, descriptions, kept);
     }
 

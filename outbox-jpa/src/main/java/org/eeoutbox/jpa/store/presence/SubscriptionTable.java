@@ -7,7 +7,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.eeoutbox.OutboxMessage;
@@ -81,18 +83,22 @@ public record SubscriptionTable(Sql sql) {
 
     /** Returns the parking channels of the paused consumers. */
     public Set<String> paused() throws SQLException {
-        return parkingChannelsWith("paused_since");
-    }
-
-    /** Returns the parking channels of the consumers that only an operator removes. */
-    Set<String> kept() throws SQLException {
-        return parkingChannelsWith("kept_since");
-    }
-
-    private Set<String> parkingChannelsWith(String column) throws SQLException {
         return Set.copyOf(sql.list(
-                row -> Parking.channel(row.getString("channel"), row.getString("consumer")),
-                "SELECT channel, consumer FROM outbox_subscription WHERE " + column + " IS NOT NULL"));
+                SubscriptionTable::ownChannel,
+                "SELECT channel, consumer FROM outbox_subscription WHERE paused_since IS NOT NULL"));
+    }
+
+    /** Returns for each consumer's parking channel whether only an operator removes that consumer. */
+    Map<String, Boolean> keptByConsumer() throws SQLException {
+        Map<String, Boolean> kept = new HashMap<>();
+        sql.forEach(
+                row -> kept.put(ownChannel(row), sql.instant(row, "kept_since") != null),
+                "SELECT channel, consumer, kept_since FROM outbox_subscription");
+        return kept;
+    }
+
+    private static String ownChannel(ResultSet row) throws SQLException {
+        return Parking.channel(row.getString("channel"), row.getString("consumer"));
     }
 
     /** Locks the rows in the order of {@link #report}. */

@@ -23,9 +23,13 @@ import org.eeoutbox.internal.report.ConsumerReport.Calls;
 import org.eeoutbox.internal.report.ConsumerReport.Intake;
 import org.eeoutbox.internal.report.ConsumerReport.LongCall;
 import org.eeoutbox.internal.report.ConsumerReport.PartitionShare;
+import org.eeoutbox.internal.report.DescribedConsumer;
 import org.eeoutbox.internal.report.FailureSummary;
+import org.eeoutbox.internal.report.NodeDescription;
+import org.eeoutbox.internal.report.NodeDirectory;
 import org.eeoutbox.internal.report.NodeReport;
 import org.eeoutbox.internal.report.Reception;
+import org.eeoutbox.internal.report.Registry;
 import org.eeoutbox.jpa.operations.audit.ReleasedSentences;
 import org.eeoutbox.jpa.operations.view.ChannelWaits.Events;
 import org.eeoutbox.jpa.store.presence.NodeReports.OnNode;
@@ -56,6 +60,8 @@ class StatusRulesTest {
             channel  | UNSERVED, late                 | UNSERVED            | unserved
             channel  | PAUSED, late                   | PAUSED              | paused
             channel  | EXTERNAL, late                 | EXTERNAL            | external
+            consumer | shared name                    | NAME_SHARED         | degraded
+            channel  | unknown-type, served           | UNKNOWN_TYPE        | degraded
             channel  | two destinations               | DESTINATIONS_DIFFER | degraded
             consumer | missing                        | NOT_RUNNING         | unserved
             consumer | missing, late                  | NOT_RUNNING         | unserved
@@ -118,11 +124,27 @@ class StatusRulesTest {
         var index = new StatusRow.Index(
                 new TreeMap<>(Map.of(own.name, own.build(), other.name, other.build())),
                 new TreeMap<>(Map.of(CONSUMER, own.subscription())),
-                troubled);
+                troubled,
+                own.flags.contains("shared name") ? twoApplicationsWithOneName() : Registry.EMPTY,
+                /* hasTenantStores= */ false);
 
         StatusRules.Verdict verdict = StatusRules.judge(new StatusRow(own.build(), index));
 
         assertThat(List.of(verdict.rule().cause().name(), verdict.shownState())).isEqualTo(line.subList(2, 4));
+    }
+
+    private static Registry twoApplicationsWithOneName() {
+        List<NodeDirectory.Entry> nodes = new ArrayList<>();
+        for (String source : List.of("/web", "/worker")) {
+            var consumer = new DescribedConsumer(
+                    new DescribedConsumer.Source(CHANNEL, DescribedConsumer.Source.LOCAL, true),
+                    "billing",
+                    new DescribedConsumer.InboxUse(true, false),
+                    Set.of(source + ".on"),
+                    Set.of(new DescribedConsumer.TakenType("", "")));
+            nodes.add(new NodeDirectory.Entry(new NodeDescription(UUID.randomUUID(), source, List.of(consumer)), NOW));
+        }
+        return Registry.EMPTY.with(nodes, Set.of());
     }
 
     @Test
@@ -217,6 +239,7 @@ class StatusRulesTest {
                     new ChannelWaits(waiting, flags.contains("many attempts") ? events("IOException") : null, null),
                     flags.contains("quarantined") ? events("IOException") : null,
                     reported(),
+                    flags.contains("served"),
                     flags.contains("wrong destination")
                             ? List.of(new WrongDestination(CHANNEL, node(), node()))
                             : List.of());

@@ -157,7 +157,8 @@ abstract class RollingReleaseContract extends RollingReleases {
     }
 
     @Test
-    void aConsumerThatReplacesAnotherOneGetsEveryEventAndSoDoesTheOther() throws SQLException {
+    void aConsumerThatReturnsInPlaceOfAnotherOneGetsEveryEventAndSoDoesTheOther() throws SQLException {
+        stop(start(Journal.class));
         Release old = start(Ledger.class);
         Release next = start(Journal.class);
 
