@@ -71,7 +71,10 @@ public abstract class InnoDbServer implements DatabaseServer {
     public void grantRoles() {
         execute(
                 superuser(),
-                DatabaseServer.roles(superuser()).replaceAll("(?m)^--.*", "").strip().split(";\n", 0));
+                DatabaseServer.roles(superuser())
+                        .replaceAll("(?m)^--.*", "")
+                        .strip()
+                        .split(";\n", 0));
     }
 
     /** The grants stay. Prefer this to a new database for each test, because MariaDB's grants get slower with their number. */
