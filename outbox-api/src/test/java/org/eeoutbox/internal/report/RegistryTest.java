@@ -100,6 +100,8 @@ class RegistryTest {
             they have different groups        | shop post -group     | shop mail                     |      | ''
             this node parks no copies         | shop post -retries   | shop mail                     |      | ''
             the other parks no copies         | shop post            | shop mail -retries            |      | ''
+            it replaces one for other events  | shop mail:a post:b   | shop mail:a,b,c print:c       |      | post/mail
+            the gone one had other events     | shop post:b bill:b   | shop mail:a bill:b            |      | ''
             a consumer is added               | shop mail post       | shop mail                     |      | ''
             a consumer is removed             | shop mail            | shop mail post                |      | ''
             only the name changes             | shop post:a:mail     | shop mail                     |      | ''

@@ -20,6 +20,7 @@ import org.eeoutbox.jpa.operations.view.OverviewQuery;
 import org.eeoutbox.jpa.schema.Publisher;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory;
 import org.eeoutbox.jpa.store.presence.SubscriptionTable;
+import org.eeoutbox.jpa.store.state.CatchUpHold;
 import org.eeoutbox.jpa.store.state.ScheduledEvents;
 import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.spi.OutboxStore.Failed;
@@ -50,7 +51,13 @@ record UnreadCheck(Sql sql) {
         for (DiagnosedOverview.Row row : overview.rows()) {
             ChannelStatus channel = row.status();
             Liveness offered = directory.onRelays(channel.name());
-            if (isPausedBrokerConsumer(channel, consumers)) {
+            if (channel.state() == ChannelStatus.State.PAUSED
+                    && new CatchUpHold(sql, channel.name()).holder().isPresent()) {
+                findings.add(
+                        Finding.warning(
+                                about(channel.name()) + channel.reason(),
+                                "If it has stopped, run the command that 'outboxctl status' prints. 'resume' would give it up."));
+            } else if (isPausedBrokerConsumer(channel, consumers)) {
                 findings.add(
                         new Finding(
                                 Finding.Severity.ADVICE,

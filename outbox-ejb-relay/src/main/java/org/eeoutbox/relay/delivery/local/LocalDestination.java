@@ -127,7 +127,7 @@ public final class LocalDestination implements Destination {
         DeliveryJob job = shared.source()
                 .submit(id, new RowTask(link, ahead, ended::complete), () -> ended.complete(SendResult.ABORTED));
         sends.put(id, job);
-        var unused = ended.thenAccept(outcome -> {
+        var _ = ended.thenAccept(outcome -> {
             sends.remove(id, job);
             result.accept(outcome);
         });

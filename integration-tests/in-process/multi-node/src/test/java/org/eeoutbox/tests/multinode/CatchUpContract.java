@@ -402,6 +402,7 @@ abstract class CatchUpContract extends Releases {
         DiagnosedOverview.Row held = row("orders@ledger");
         assertThat(held.status().reason()).contains("catch-up", "olga", "run it again");
         assertThat(held.status().pending().value()).isEqualTo(1);
+        assertThat(paste("outboxctl doctor; true")).contains("'resume' would give it up");
         paste(held.suggestions().get(0).command().replace("--dry-run", "--yes"));
 
         assertThat(ledger()).hasSize(203).doesNotHaveDuplicates().containsSubsequence("z1", "z2");
