@@ -32,6 +32,7 @@ import org.eeoutbox.lab.JdbcResource;
 import org.eeoutbox.lab.KafkaBroker;
 import org.eeoutbox.lab.MySql;
 import org.eeoutbox.lab.PayaraMicro;
+import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.lab.ReleasedJars;
 import org.eeoutbox.lab.War;
 import org.eeoutbox.tests.quickstart.GettingStarted;
@@ -83,11 +84,15 @@ final class MixedCluster {
             outbox.attempts.max=1000
             outbox.attempts.min-delay=100ms
             outbox.attempts.max-delay=300ms
-            outbox.relay.heartbeat=%4$s
+            outbox.relay.heartbeat=%3$s
+            """;
+
+    @SuppressWarnings("InlineFormatString") // A long template.
+    private static final String PAYMENTS_CONFIG = """
             outbox.consumer.payments.on-failure=quarantine
             outbox.consumer.charges.on-failure=quarantine
             outbox.inbox.billing.order=reject
-            kafka.bootstrap.servers=%3$s
+            kafka.bootstrap.servers=%2$s
             mp.messaging.incoming.payments.connector=smallrye-kafka
             mp.messaging.incoming.payments.topics=%1$s,both
             mp.messaging.incoming.payments.group.id=%1$s
@@ -109,8 +114,23 @@ final class MixedCluster {
         return await().atMost(ShopClient.TIMEOUT).pollInterval(Duration.ofMillis(50));
     }
 
+    static DatabaseServer startDatabase(DatabaseProduct product) {
+        return product == DatabaseProduct.MYSQL
+                ? MySql.start("--skip-log-bin", "--innodb-flush-log-at-trx-commit=0")
+                : Postgres.builder().fsync(false).start();
+    }
+
     /** Starts Payara Micro and Kafka, without an application. The database is closed with them. */
     void start(DatabaseServer started) throws SQLException {
+        startWithoutKafka(started);
+        kafka = KafkaBroker.builder().fast().start();
+        Map<String, Object> client = Map.of("bootstrap.servers", kafka.bootstrapServers());
+        producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
+        List.of(Node.OLD.id(), Node.NEW.id(), BOTH).forEach(topic -> kafka.createTopic(topic, 1));
+        admin = Admin.create(client);
+    }
+
+    void startWithoutKafka(DatabaseServer started) throws SQLException {
         database = started;
         String url = database.jdbcUrl()
                 + (database.product() == DatabaseProduct.MYSQL ? "?" + MySql.NO_CLIENT_CERTIFICATE : "");
@@ -121,32 +141,35 @@ final class MixedCluster {
                 .jdbcResource(JdbcResource.of("jdbc/payments", database).with("URL", url))
                 .autodeploy()
                 .start();
-        kafka = KafkaBroker.builder().fast().start();
-        Map<String, Object> client = Map.of("bootstrap.servers", kafka.bootstrapServers());
-        producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
         execute("CREATE TABLE effect (id serial, consumer text, account text, number int, node text)");
         execute("CREATE TABLE failure (node text, account text, number int)");
         execute("CREATE TABLE poison (consumer text, account text, number int)");
-        List.of(Node.OLD.id(), Node.NEW.id(), BOTH).forEach(topic -> kafka.createTopic(topic, 1));
-        admin = Admin.create(client);
     }
 
     void deploy(Node node, String schemaMode) throws IOException {
-        String config = CONFIG.formatted(node.id(), schemaMode, kafka.bootstrapServers(), node.heartbeat());
-        War war = (node == Node.NEW ? currentWar() : releasedWar())
+        String config = PAYMENTS_CONFIG.formatted(node.id(), kafka.bootstrapServers());
+        deploy(node.id(), node, schemaMode, config, List.of(Payments.class));
+    }
+
+    /** Deploys any application under a name, with the jars of the given node. */
+    void deploy(String name, Node jars, String schemaMode, String config, List<Class<?>> classes) throws IOException {
+        War war = (jars == Node.NEW ? currentWar(name) : releasedWar(name))
                 .withClass(ParcelApi.class)
-                .withClass(Payments.class)
+                .withClass(Effects.class)
                 .withResource("META-INF/persistence.xml", UNIT)
-                .withResource(GettingStarted.CONFIG, config);
+                .withResource(GettingStarted.CONFIG, CONFIG.formatted(name, schemaMode, jars.heartbeat()) + config);
+        for (Class<?> each : classes) {
+            war.withClass(each);
+        }
         server.deploy(war.path());
     }
 
-    private War currentWar() throws IOException {
-        return War.create(warOf(Node.NEW)).withLibrariesOf(GettingStarted.WAR, jar -> true);
+    private War currentWar(String name) throws IOException {
+        return War.create(warOf(name)).withLibrariesOf(GettingStarted.WAR, _ -> true);
     }
 
-    private War releasedWar() throws IOException {
-        War war = War.create(warOf(Node.OLD))
+    private War releasedWar(String name) throws IOException {
+        War war = War.create(warOf(name))
                 .withLibrariesOf(
                         GettingStarted.WAR,
                         jar -> !jar.matches("outbox-(api|jpa|ejb-relay|hibernate|kafka|connector-support)-\\d.*"));
@@ -156,16 +179,24 @@ final class MixedCluster {
         return war;
     }
 
-    private Path warOf(Node node) {
-        return directory.resolve(node.id() + ".war");
+    private Path warOf(String name) {
+        return directory.resolve(name + ".war");
     }
 
     void undeploy(Node node) throws IOException {
-        server.undeploy(warOf(node));
+        undeploy(node.id());
+    }
+
+    void undeploy(String name) throws IOException {
+        server.undeploy(warOf(name));
     }
 
     void post(Node node, String path) throws IOException, InterruptedException {
-        new ShopClient(server.uri().resolve(node.id() + "/api/payments/")).post(path, "text/plain", "");
+        post(node.id(), "payments/" + path);
+    }
+
+    void post(String name, String path) throws IOException, InterruptedException {
+        new ShopClient(server.uri().resolve(name + "/api/")).post(path, "text/plain", "");
     }
 
     /** Sends an account's payment as another application's outbox does. Its number is its sequence. */

@@ -13,4 +13,7 @@ class RollingUpgradeIT {
 
     @Nested
     class FromTheLastReleaseAndBack extends UpgradeAndRollback {}
+
+    @Nested
+    class WithOtherConsumersOrEvents extends ApplicationReleases {}
 }

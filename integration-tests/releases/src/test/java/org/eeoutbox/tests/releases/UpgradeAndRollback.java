@@ -17,8 +17,6 @@ import org.eeoutbox.jpa.operations.OperationsDatabase;
 import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.DatabaseProduct;
-import org.eeoutbox.lab.MySql;
-import org.eeoutbox.lab.Postgres;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.tests.releases.MixedCluster.Node;
 import org.junit.jupiter.api.AutoClose;
@@ -45,10 +43,7 @@ abstract class UpgradeAndRollback {
     void anUpgradeAndItsRollbackLoseNothingAndRaiseNoAlarm(
             DatabaseProduct product, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         cluster = new MixedCluster(directory);
-        cluster.start(
-                product == DatabaseProduct.MYSQL
-                        ? MySql.start("--skip-log-bin", "--innodb-flush-log-at-trx-commit=0")
-                        : Postgres.builder().fsync(false).start());
+        cluster.start(MixedCluster.startDatabase(product));
         cluster.deploy(OLD, "create");
         send(OLD);
         migrate();
