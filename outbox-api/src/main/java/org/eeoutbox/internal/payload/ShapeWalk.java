@@ -87,13 +87,6 @@ public abstract class ShapeWalk {
     protected void misfit(Class<?> expected, BeanProperty place) {}
 
     /**
-     * Visits an object before its properties. Does nothing by default.
-     *
-     * @param shape what it is read as
-     */
-    protected void bean(BeanShape shape) {}
-
-    /**
      * Changes the string that {@link #scalar} is visiting.
      *
      * @param text the new one
@@ -187,7 +180,6 @@ public abstract class ShapeWalk {
     }
 
     private void visitBean(BeanShape bean, BeanProperty place) {
-        bean(bean);
         Differences differences = differences(bean, place);
         List<BeanProperty> properties = bean.properties();
         boolean[] present = new boolean[properties.size()];

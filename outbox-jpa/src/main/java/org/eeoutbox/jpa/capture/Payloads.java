@@ -120,7 +120,7 @@ final class Payloads {
             Set<Class<?>> classes = standard.classesOf(event);
             written.checkValues(event, classes);
             OutboxMessage message = standard.message(type, event, classes);
-            standard.written(event);
+            standard.written(event, classes);
             return message;
         }
         PayloadSerializer serializer = formatted.protection().serializerOf(event);

@@ -113,8 +113,9 @@ final class Protection {
         problems.throwIfAny();
     }
 
-    /** Checks the first event of each class, once its payload has been written. */
-    void written(Object event) {
+    /** Checks an event, and the first of each class further, once its payload has been written. */
+    void written(Object event, Set<Class<?>> classes) {
+        checks.checkOrder(event, classes);
         checks.fired(event);
     }
 

@@ -8,13 +8,19 @@ import jakarta.json.bind.JsonbException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.reflect.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,24 +31,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class CanonicalRecords {
 
+    /** The interfaces for which Yasson creates the wrong class, each with the right one. */
+    static final Map<Class<?>, Class<?>> SEQUENCED =
+            Map.of(SequencedSet.class, LinkedHashSet.class, SequencedMap.class, LinkedHashMap.class);
+
     private CanonicalRecords() {}
 
-    /** Yasson also needs the parameters' names, which Kotlin's compiler omits by default. */
+    /** Yasson also needs the parameters' names, which Kotlin's compiler omits by default, and cannot create a sequenced set or map. */
     static boolean isEvident(Class<?> record) {
         Constructor<?>[] constructors = record.getDeclaredConstructors();
         return constructors.length == 1
-                && Stream.of(constructors[0].getParameters()).allMatch(Parameter::isNamePresent);
+                && Stream.of(constructors[0].getParameters())
+                        .allMatch(each -> each.isNamePresent() && !SEQUENCED.containsKey(each.getType()));
     }
 
     /** Formats, adapters, creators and type variables are left to JSON-B. */
     static boolean supports(Class<?> type) {
         return type.isRecord()
                 && type.getTypeParameters().length == 0
-                && !Mutators.hasCreator(type)
+                && Creators.of(type).isEmpty()
                 && !isConverted(type)
-                && Property.of(type).stream()
-                        .flatMap(property -> property.annotations.stream())
-                        .noneMatch(CanonicalRecords::converts);
+                && new JsonbClass(type)
+                        .declared.stream()
+                                .flatMap(property -> property.annotations.stream())
+                                .noneMatch(CanonicalRecords::converts);
     }
 
     /** Whether the class or its package has a format, an adapter or a deserializer. */
@@ -58,20 +70,19 @@ final class CanonicalRecords {
 
     static Object create(Class<?> type, JsonObject json, BiFunction<String, Type, Object> reader) {
         Map<String, Property> properties = new HashMap<>();
-        Property.of(type).forEach(property -> properties.put(property.name, property));
+        new JsonbClass(type).declared.forEach(property -> properties.put(property.name, property));
         RecordComponent[] components = type.getRecordComponents();
         Class<?>[] types = new Class<?>[components.length];
         @Nullable Object[] values = new Object[components.length];
         for (int i = 0; i < components.length; i++) {
             Property property = requireNonNull(properties.get(components[i].getName()));
-            JsonValue value = property.isTransient()
-                    ? JsonValue.NULL
-                    : json.getOrDefault(Mutators.writtenName(property), JsonValue.NULL);
+            JsonValue value =
+                    property.isTransient() ? JsonValue.NULL : json.getOrDefault(property.writtenName(), JsonValue.NULL);
             types[i] = components[i].getType();
             // JSON-B turns null into the empty value of Optional, OptionalInt and so on.
             values[i] = value.equals(JsonValue.NULL) && !types[i].getName().startsWith("java.util.Optional")
                     ? Array.get(Array.newInstance(types[i], 1), 0)
-                    : reader.apply(value.toString(), components[i].getGenericType());
+                    : reader.apply(value.toString(), creatable(components[i].getGenericType()));
         }
         try {
             Constructor<?> canonical = type.getDeclaredConstructor(types);
@@ -79,6 +90,28 @@ final class CanonicalRecords {
             return canonical.newInstance(values);
         } catch (ReflectiveOperationException e) {
             throw new JsonbException("The canonical constructor of " + type.getName() + " failed.", e);
+        }
+    }
+
+    private static Type creatable(Type type) {
+        Class<?> implementation = SEQUENCED.get(Types.raw(type));
+        if (implementation == null) {
+            return type;
+        }
+        return type instanceof ParameterizedType generic
+                ? new Generic(implementation, List.of(generic.getActualTypeArguments()))
+                : implementation;
+    }
+
+    private record Generic(Class<?> getRawType, List<Type> arguments) implements ParameterizedType {
+        @Override
+        public Type[] getActualTypeArguments() {
+            return arguments.toArray(Type[]::new);
+        }
+
+        @Override
+        public @Nullable Type getOwnerType() {
+            return null;
         }
     }
 }

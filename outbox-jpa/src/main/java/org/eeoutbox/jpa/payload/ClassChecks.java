@@ -4,6 +4,8 @@ import jakarta.enterprise.context.ContextNotActiveException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.eeoutbox.OutboxConfigurationException;
@@ -74,6 +76,22 @@ public final class ClassChecks {
         }
         report(findings, OutboxPayloadException::new);
         fired.add(type);
+    }
+
+    /**
+     * Checks any event whose values have these classes. Only one with a comparator is read back.
+     *
+     * @throws OutboxPayloadException in strict mode, if a consumer would get a sorted set or map in another order
+     */
+    public void checkOrder(Object event, Set<Class<?>> classes) {
+        if (serializer instanceof InspectedSerializer inspected
+                && classes.stream()
+                        .anyMatch(each ->
+                                SortedSet.class.isAssignableFrom(each) || SortedMap.class.isAssignableFrom(each))
+                && classes.stream().noneMatch(FiredClassCheck::isEntity)
+                && inspector.walk(event).hasComparator) {
+            inspector.report(ReadBack.lostOrders(event, inspected), OutboxPayloadException::new);
+        }
     }
 
     private Findings firstFindings(Object event, InspectedSerializer inspected) {

@@ -3,18 +3,11 @@ package org.eeoutbox.jpa.payload;
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import jakarta.json.bind.annotation.JsonbTypeDeserializer;
 import jakarta.json.bind.annotation.JsonbTypeInfo;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
-import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
-import java.lang.reflect.WildcardType;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
-import org.eeoutbox.internal.reflect.EventClasses;
+import org.eeoutbox.internal.reflect.Types;
 
 /**
  * Finds the parts of a consumer's class that JSON-B cannot read, or that have annotations of Jackson which it would ignore. A finding can fail the
@@ -36,12 +29,8 @@ final class ConsumedClassCheck {
     private static final String ADD_JACKSON = "add the dependency org.eeoutbox:outbox-jackson"
             + " (Jackson then reads and writes all events, and ignores @JsonbCreator and @JsonbProperty)";
 
-    /** A type argument, with the arguments of the class in which it was written. */
-    private record Argument(Type type, Map<Type, Argument> scope) {}
-
     private final boolean johnzon;
     private final boolean writtenByJsonb;
-    private final Set<Type> visited = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
     private final AcceptedClasses accepted;
     private final Set<Class<?>> beans = new LinkedHashSet<>();
@@ -56,7 +45,12 @@ final class ConsumedClassCheck {
     static List<String> problems(
             Type type, boolean johnzon, boolean datesByJohnzon, boolean writtenByJsonb, Config config) {
         ConsumedClassCheck check = new ConsumedClassCheck(johnzon, writtenByJsonb, new AcceptedClasses(config));
-        check.visit(type, Map.of());
+        for (Parts.Part part : Parts.of(type, Parts.Direction.READING, ConsumedClassCheck::isCertainlyRead)) {
+            check.visitClass(part.raw());
+            if (!johnzon) {
+                ProviderLimits.problem(part).ifPresent(check.problems::add);
+            }
+        }
         check.beans.forEach(bean -> check.problems.addAll(LocaleFormats.ofNumbers(bean)));
         if (datesByJohnzon) {
             check.problems.addAll(LocaleFormats.ofDates(check.beans));
@@ -64,86 +58,26 @@ final class ConsumedClassCheck {
         return List.copyOf(check.problems);
     }
 
-    private void visit(Type type, Map<Type, Argument> scope) {
-        if (type instanceof TypeVariable<?>) {
-            Argument argument = scope.get(type);
-            if (argument != null) {
-                visit(argument.type(), argument.scope());
-            }
-        } else if (type instanceof WildcardType wildcard) {
-            visit(wildcard.getUpperBounds()[0], scope);
-        } else if (type instanceof GenericArrayType array) {
-            visit(array.getGenericComponentType(), scope);
-        } else if (type instanceof ParameterizedType generic) {
-            Class<?> raw = (Class<?>) generic.getRawType();
-            Type[] arguments = generic.getActualTypeArguments();
-            if (DeclaredTypes.isContainer(raw)) {
-                visit(arguments[arguments.length - 1], scope);
-                if (arguments[0] instanceof Class<?> key && key.isEnum()) {
-                    visit(key, scope);
-                }
-            } else if (visited.add(type)) {
-                visitClass(raw, bind(generic, scope));
-            }
-        } else if (type instanceof Class<?> plain && visited.add(type)) {
-            if (plain.isArray()) {
-                visit(plain.getComponentType(), scope);
-            } else {
-                visitClass(plain, Map.of());
-            }
-        }
+    private static boolean isCertainlyRead(JsonbClass owner, Property property) {
+        return hasDefaultMapping(owner.type) && !isConvenienceSetter(property, owner.all());
     }
 
-    private static Map<Type, Argument> bind(ParameterizedType type, Map<Type, Argument> scope) {
-        Map<Type, Argument> bound = new HashMap<>(scope);
-        Type[] variables = ((Class<?>) type.getRawType()).getTypeParameters();
-        for (int i = 0; i < variables.length; i++) {
-            bound.put(variables[i], new Argument(type.getActualTypeArguments()[i], scope));
-        }
-        return bound;
-    }
-
-    private void visitClass(Class<?> type, Map<Type, Argument> arguments) {
+    private void visitClass(Class<?> type) {
         if (!hasDefaultMapping(type)) {
             return;
         }
         if (type.isEnum()) {
             checkForeign(type, List.of());
-            return;
-        }
-        JsonbTypeInfo subtypes = type.getAnnotation(JsonbTypeInfo.class);
-        if (subtypes != null) {
-            Stream.of(subtypes.value()).forEach(subtype -> visit(subtype.type(), arguments));
-        } else if (!Modifier.isAbstract(type.getModifiers())) {
-            visitBean(type, arguments);
-        } else if (!inherits(type, JsonbTypeInfo.class)) {
-            reportUnreadable(
-                    type, "it is abstract. Declare a concrete class, or list the subclasses in @JsonbTypeInfo.");
-        }
-    }
-
-    private void visitBean(Class<?> type, Map<Type, Argument> arguments) {
-        beans.add(type);
-        Collection<ReadProperty> properties = ReadProperty.of(type);
-        Optional<String> reason = whyNotCreated(type).or(() -> whyNotSet(type, properties));
-        if (reason.isPresent()) {
-            reportUnreadable(type, reason.get());
-        } else {
-            checkForeign(type, properties);
-        }
-        Map<Type, Argument> scope = arguments;
-        for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
-            if (owner.getGenericSuperclass() instanceof ParameterizedType parent) {
-                scope = bind(parent, scope);
+        } else if (Modifier.isAbstract(type.getModifiers())) {
+            if (!JsonbClass.inherits(type, JsonbTypeInfo.class)) {
+                reportUnreadable(
+                        type, "it is abstract. Declare a concrete class, or list the subclasses in @JsonbTypeInfo.");
             }
-        }
-        for (ReadProperty property : properties) {
-            if (property.type != null
-                    && !property.isTransient()
-                    && !property.isConverted()
-                    && !isConvenienceSetter(property, properties)) {
-                visit(property.type, scope);
-            }
+        } else if (!type.isAnnotationPresent(JsonbTypeInfo.class) && beans.add(type)) {
+            Collection<Property> properties = new JsonbClass(type).all();
+            whyNotCreated(type)
+                    .or(() -> whyNotSet(type, properties))
+                    .ifPresentOrElse(reason -> reportUnreadable(type, reason), () -> checkForeign(type, properties));
         }
     }
 
@@ -151,21 +85,21 @@ final class ConsumedClassCheck {
      * Whether a setter serves only the application's code, as {@code setPrice(Money)} does beside a property {@code cents}. Neither library can
      * create its argument, and the other properties fill all fields.
      */
-    private static boolean isConvenienceSetter(ReadProperty property, Collection<ReadProperty> all) {
-        if (property.type == null
+    private static boolean isConvenienceSetter(Property property, Collection<Property> all) {
+        if (property.readType == null
                 || property.field != null
-                || property.hasGetter
-                || property.isParameter
-                || property.annotations.stream()
+                || property.getter != null
+                || property.parameter != null
+                || property.inputAnnotations.stream()
                         .anyMatch(each -> each.annotationType().getSimpleName().startsWith("Json"))) {
             return false;
         }
-        Class<?> argument = DeclaredTypes.elementClass(property.type);
+        Class<?> argument = elementClass(property.readType);
         boolean creatable = argument.isRecord()
                 || argument.isEnum()
                 || !hasDefaultMapping(argument)
                 || Creators.of(argument).isPresent()
-                || inherits(argument, JsonbTypeInfo.class)
+                || JsonbClass.inherits(argument, JsonbTypeInfo.class)
                 || JacksonAnnotations.areIn(argument)
                 || (!Modifier.isAbstract(argument.getModifiers())
                         && Stream.of(argument.getDeclaredConstructors())
@@ -173,7 +107,18 @@ final class ConsumedClassCheck {
         return !creatable
                 && all.stream()
                         .noneMatch(each ->
-                                each.field != null && each.type == null && !each.isTransient() && !each.isFinal());
+                                each.field != null && each.readType == null && !each.isTransient() && !each.isFinal());
+    }
+
+    /** The class of a value, or of the elements of an array, a collection or an optional. */
+    private static Class<?> elementClass(Type type) {
+        Class<?> raw = Types.raw(type);
+        if (raw.isArray()) {
+            return elementClass(raw.getComponentType());
+        }
+        return Parts.isContainer(raw) && raw.getTypeParameters().length == 1
+                ? elementClass(JsonbShapes.argument(type, 0))
+                : raw;
     }
 
     /** Excludes subclasses of library classes too, such as collections and what Avro or Protobuf has generated. */
@@ -188,8 +133,8 @@ final class ConsumedClassCheck {
                 && !Collection.class.isAssignableFrom(type)
                 && !Map.class.isAssignableFrom(type)
                 && !JacksonTrees.isAdapted(type)
-                && !inherits(type, JsonbTypeAdapter.class)
-                && !inherits(type, JsonbTypeDeserializer.class);
+                && !JsonbClass.inherits(type, JsonbTypeAdapter.class)
+                && !JsonbClass.inherits(type, JsonbTypeDeserializer.class);
     }
 
     private Optional<String> whyNotCreated(Class<?> type) {
@@ -218,9 +163,9 @@ final class ConsumedClassCheck {
                         + " is not public. Make both public.");
     }
 
-    private static Optional<String> whyNotSet(Class<?> type, Collection<ReadProperty> properties) {
-        List<ReadProperty> unset = properties.stream()
-                .filter(each -> each.field != null && each.type == null && !each.isTransient())
+    private static Optional<String> whyNotSet(Class<?> type, Collection<Property> properties) {
+        List<Property> unset = properties.stream()
+                .filter(each -> each.field != null && each.readType == null && !each.isTransient())
                 .toList();
         if (Creators.hasUnnamedParameter(type) && (type.isRecord() || !unset.isEmpty())) {
             return Optional.of(Creators.UNNAMED);
@@ -231,15 +176,11 @@ final class ConsumedClassCheck {
                 .filter(each -> takesValues || !each.isFinal())
                 .map(each -> each.name)
                 .toList();
-        if (names.isEmpty() || properties.stream().anyMatch(each -> each.type != null)) {
+        if (names.isEmpty() || properties.stream().anyMatch(each -> each.readType != null)) {
             return Optional.empty();
         }
         return Optional.of(
                 "its fields " + names + " are final or have no public getter or setter. " + Creators.ADD_ONE);
-    }
-
-    private static boolean inherits(Class<?> type, Class<? extends Annotation> annotation) {
-        return EventClasses.hierarchy(type).stream().anyMatch(each -> each.isAnnotationPresent(annotation));
     }
 
     private void reportUnreadable(Class<?> type, String reason) {
@@ -250,7 +191,7 @@ final class ConsumedClassCheck {
     }
 
     /** Checks a class whose payloads another library may have written. */
-    private void checkForeign(Class<?> type, Collection<ReadProperty> properties) {
+    private void checkForeign(Class<?> type, Collection<Property> properties) {
         if (writtenByJsonb || accepted.contains(type)) {
             return;
         }
@@ -269,7 +210,7 @@ final class ConsumedClassCheck {
     }
 
     /** A final text, number or enum may be a constant. If it is not, the delivery fails and names it. */
-    private static boolean isFinalState(ReadProperty property) {
+    private static boolean isFinalState(Property property) {
         Field field = property.field;
         if (field == null
                 || !property.isFinal()
@@ -279,7 +220,7 @@ final class ConsumedClassCheck {
             return false;
         }
         Class<?> value = field.getType();
-        return (property.hasGetter || Modifier.isPublic(field.getModifiers()))
+        return (property.getter != null || Modifier.isPublic(field.getModifiers()))
                 && !(value.isPrimitive() || value.isEnum() || value == String.class || value == Integer.class);
     }
 

@@ -38,7 +38,8 @@ final class DatePatterns {
     static Optional<String> incomplete(Collection<Class<?>> classes) {
         return classes.stream()
                 .filter(owner -> !Shape.isLibrary(owner))
-                .flatMap(owner -> Property.of(owner).stream().flatMap(property -> problem(owner, property).stream()))
+                .flatMap(owner ->
+                        new JsonbClass(owner).declared.stream().flatMap(property -> problem(owner, property).stream()))
                 .findFirst();
     }
 

@@ -17,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.eeoutbox.OutboxPayloadException;
@@ -51,6 +53,9 @@ final class GraphWalk {
 
     /** Whether a {@code JsonNode} is in a container, or in a property of another type. Johnzon may skip its adapter there. */
     boolean indirectNode;
+
+    /** Whether a sorted set or map has an order of its own. */
+    boolean hasComparator;
 
     private final Object event;
 
@@ -138,7 +143,7 @@ final class GraphWalk {
 
     private static String originOf(Member member) {
         return member.getDeclaringClass().getName() + "."
-                + (member instanceof Method getter ? Mutators.beanName(getter) : member.getName());
+                + (member instanceof Method getter ? Property.beanName(getter) : member.getName());
     }
 
     private static boolean isNode(@Nullable Object value) {
@@ -182,6 +187,8 @@ final class GraphWalk {
             throw refusal("is nested more than " + MAX_DEPTH + " levels deep. Use a list instead of a chain.");
         }
         checkCount(++objects);
+        hasComparator |= (value instanceof SortedSet<?> set && set.comparator() != null)
+                || (value instanceof SortedMap<?, ?> map && map.comparator() != null);
         Shape shape = shapes.apply(value.getClass());
         if (classes.add(value.getClass())) {
             classes.addAll(shape.adapters);

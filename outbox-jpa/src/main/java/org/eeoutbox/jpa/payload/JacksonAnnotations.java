@@ -95,11 +95,12 @@ final class JacksonAnnotations {
                 members.addAll(List.of(each.getDeclaredMethods()));
             }
         }
-        written = Property.of(type).stream()
-                .filter(each -> each.isVisible() && !each.isTransient())
-                .map(JsonbNames::written)
-                .collect(Collectors.toSet());
-        names = direction == Direction.WRITING ? written : JsonbNames.read(type).keySet();
+        written = new JsonbClass(type)
+                .declared.stream()
+                        .filter(each -> each.isVisible() && !each.isTransient())
+                        .map(Property::writtenName)
+                        .collect(Collectors.toSet());
+        names = direction == Direction.WRITING ? written : new JsonbClass(type).read.keySet();
     }
 
     /** Lists each annotation with its place, such as "@JsonProperty on amount". */
@@ -137,7 +138,8 @@ final class JacksonAnnotations {
 
     private boolean isHarmlessOnClass(Annotation annotation) {
         if (jacksonName(annotation).equals("JsonNaming")) {
-            return Property.of(type).stream().allMatch(each -> each.isTransient() || each.has(JsonbProperty.class));
+            return new JsonbClass(type)
+                    .declared.stream().allMatch(each -> each.isTransient() || each.has(JsonbProperty.class));
         }
         return isHarmless(annotation, ofClass);
     }
@@ -210,8 +212,9 @@ final class JacksonAnnotations {
         }
         // A final field may be a constant. If a payload has another value under its name, the delivery fails.
         boolean constant = member instanceof Field && Modifier.isFinal(member.getModifiers()) && written.contains(name);
-        boolean byCreator =
-                direction == Direction.READING && Modifier.isFinal(member.getModifiers()) && Mutators.hasCreator(type);
+        boolean byCreator = direction == Direction.READING
+                && Modifier.isFinal(member.getModifiers())
+                && Creators.of(type).isPresent();
         return (names.contains(name) || constant)
                 && (byCreator || BeanShape.spelling(name).equals(BeanShape.spelling(propertyOf(member))));
     }
@@ -228,7 +231,7 @@ final class JacksonAnnotations {
             // names.
             if (jacksonName(annotation).equals("JsonCreator")
                     && !(canonical && !attribute(annotation, "mode").toString().equals("DELEGATING"))
-                    && !Mutators.hasCreator(type)
+                    && Creators.of(type).isEmpty()
                     && !(type.isEnum()
                             && members.stream()
                                     .anyMatch(each -> has(annotations((AnnotatedElement) each), "JsonValue")))) {
@@ -270,7 +273,7 @@ final class JacksonAnnotations {
         return member instanceof Method method
                         && method.getName().matches("(get|is|set)\\p{Lu}.*")
                         && !isComponent(method)
-                ? Mutators.beanName(method)
+                ? Property.beanName(method)
                 : member.getName();
     }
 

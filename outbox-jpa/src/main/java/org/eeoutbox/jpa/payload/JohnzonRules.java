@@ -32,9 +32,10 @@ final class JohnzonRules {
         if (!type.isRecord() || Stream.of(type.getAnnotations()).anyMatch(JohnzonRules::replacesMapping)) {
             return false;
         }
-        return Property.of(type).stream()
-                .filter(property -> property.field != null && !property.isTransient())
-                .anyMatch(component -> !hasNamedGetter(type, component));
+        return new JsonbClass(type)
+                .declared.stream()
+                        .filter(property -> property.field != null && !property.isTransient())
+                        .anyMatch(component -> !hasNamedGetter(type, component));
     }
 
     private static boolean replacesMapping(Annotation annotation) {
@@ -48,19 +49,19 @@ final class JohnzonRules {
                 .filter(method ->
                         method.getParameterCount() == 0 && !method.getName().equals(component.name))
                 .flatMap(method -> Stream.ofNullable(method.getAnnotation(JsonbProperty.class)))
-                .anyMatch(named -> named.value().equals(Mutators.writtenName(component)));
+                .anyMatch(named -> named.value().equals(component.writtenName()));
     }
 
     /** The first such record among the declared parts of a type. */
     static Optional<Class<?>> lostRecordIn(Type type) {
-        return ReadPlan.partsOf(type).stream()
+        return Parts.classesOf(type).keySet().stream()
                 .filter(JohnzonRules::losesComponents)
                 .findFirst();
     }
 
     /** Whether a declared part has one of Johnzon's own annotations. Yasson would publish what {@code @JohnzonIgnore} hides. */
     static boolean needsJohnzon(Type type) {
-        return ReadPlan.partsOf(type).stream()
+        return Parts.classesOf(type).keySet().stream()
                 .flatMap(part -> EventClasses.hierarchy(part).stream())
                 .filter(owner -> !Shape.isLibrary(owner))
                 .flatMap(JohnzonRules::withMembers)

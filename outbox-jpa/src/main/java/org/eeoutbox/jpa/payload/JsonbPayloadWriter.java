@@ -8,12 +8,14 @@ import jakarta.json.bind.spi.JsonbProvider;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.payload.JsonProviders;
@@ -82,7 +84,10 @@ public final class JsonbPayloadWriter {
 
     /** Finds the application's classes that JSON-B writes by its default mapping, among a class and its declared parts. */
     public Set<Class<?>> writtenClasses(Class<?> eventClass) {
-        return WrittenClasses.of(eventClass);
+        return Parts.of(eventClass, Parts.Direction.WRITING).stream()
+                .map(Parts.Part::raw)
+                .filter(part -> !part.isPrimitive() && !Shape.isLibrary(part))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Finds those among the classes of an event's values. */
@@ -150,7 +155,9 @@ public final class JsonbPayloadWriter {
                 || (yasson != null
                         && JohnzonRules.lostRecordIn(eventClass).isPresent()
                         && !JohnzonRules.needsJohnzon(eventClass));
-        return byYasson ? List.of() : LocaleFormats.ofDates(ReadPlan.partsOf(eventClass));
+        return byYasson
+                ? List.of()
+                : LocaleFormats.ofDates(Parts.classesOf(eventClass).keySet());
     }
 
     private String refusal(Class<?> eventClass, Class<?> lost) {

@@ -107,7 +107,7 @@ final class JsonbShapes {
                         .anyMatch(JsonbShapes::converts);
     }
 
-    private static boolean converts(Annotation annotation) {
+    static boolean converts(Annotation annotation) {
         return annotation instanceof JsonbTypeAdapter
                 || annotation instanceof JsonbTypeDeserializer
                 || annotation instanceof JsonbTypeSerializer;
@@ -146,18 +146,20 @@ final class JsonbShapes {
         for (Class<?> each = type; each != null; each = each.getSuperclass()) {
             variables.putAll(bind(each.getGenericSuperclass(), variables));
         }
-        Set<String> ignored = new HashSet<>(Mutators.acceptedNames(type));
+        JsonbClass model = new JsonbClass(type);
+        Set<String> ignored = new HashSet<>();
         Map<String, Property> written = new HashMap<>();
-        for (Property property : Property.of(type)) {
-            ignored.add(Mutators.writtenName(property));
-            if (property.isVisible() && !property.isTransient()) {
-                written.put(JsonbNames.written(property), property);
+        for (Property property : model.all()) {
+            ignored.add(property.writtenName());
+            ignored.add(property.parameter == null ? property.setterName() : property.parameterName());
+            if (property.isWritten()) {
+                written.put(property.writtenName(), property);
             }
         }
         EventClasses.hierarchy(type).stream()
                 .flatMap(each -> Stream.ofNullable(each.getAnnotation(JsonbTypeInfo.class)))
                 .forEach(info -> ignored.add(key(info)));
-        Map<String, ReadProperty> read = JsonbNames.read(type);
+        Map<String, Property> read = model.read;
         Set<String> names = new TreeSet<>(read.keySet());
         names.addAll(written.keySet());
         List<BeanProperty> properties = new ArrayList<>();
@@ -168,7 +170,7 @@ final class JsonbShapes {
     private BeanProperty property(
             Class<?> owner,
             String name,
-            @Nullable ReadProperty read,
+            @Nullable Property read,
             @Nullable Property written,
             Map<Type, Type> variables) {
         List<Annotation> annotations = new ArrayList<>();
@@ -181,10 +183,10 @@ final class JsonbShapes {
             output = new Output(accessor, /* omitsOnlyNull= */ true);
         }
         Input input = Input.NONE;
-        if (read != null && read.type != null) {
-            annotations.addAll(read.annotations);
-            type = read.type;
-            input = read.isParameter || owner.isRecord() ? Input.CREATOR : Input.SETTER;
+        if (read != null && read.readType != null) {
+            annotations.addAll(read.readAnnotations());
+            type = read.readType;
+            input = read.parameter != null || owner.isRecord() ? Input.CREATOR : Input.SETTER;
         }
         Class<?> declaring = read != null && read.field != null ? read.field.getDeclaringClass() : owner;
         var mapped = new LocaleFormats.Mapped(declaring, name, type, annotations);
@@ -221,7 +223,7 @@ final class JsonbShapes {
                 : !(type instanceof Class<?>);
     }
 
-    private static Type argument(Type type, int index) {
+    static Type argument(Type type, int index) {
         List<Type> arguments =
                 type instanceof ParameterizedType generic ? List.of(generic.getActualTypeArguments()) : List.of();
         Type argument = index < arguments.size() ? arguments.get(index) : Object.class;

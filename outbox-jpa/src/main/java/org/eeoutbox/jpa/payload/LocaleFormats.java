@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.payload;
 
 import jakarta.json.bind.annotation.JsonbDateFormat;
 import jakarta.json.bind.annotation.JsonbNumberFormat;
-import jakarta.json.bind.annotation.JsonbTypeSerializer;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,23 +101,18 @@ final class LocaleFormats {
     }
 
     private static List<Mapped> findProperties(Class<?> type) {
-        Map<String, Property> written = new HashMap<>();
-        Property.of(type).stream().filter(Property::isVisible).forEach(each -> written.put(each.name, each));
         List<Mapped> mapped = new ArrayList<>();
-        for (ReadProperty property : ReadProperty.of(type)) {
-            Property visible = written.get(property.name);
-            Type declared = visible != null ? visible.type() : property.type;
+        for (Property property : new JsonbClass(type).all()) {
+            Type declared = property.isVisible() ? property.type() : property.readType;
             if (declared != null
-                    && !property.isTransient()
-                    && !property.isConverted()
-                    && !property.has(JsonbTypeSerializer.class)) {
-                Class<?> owner = Stream.<Member>of(
-                                property.field, visible == null ? null : visible.getter, property.setter)
+                    && (property.isWritten() || property.isRead())
+                    && property.readAnnotations().stream().noneMatch(JsonbShapes::converts)) {
+                Class<?> owner = Stream.<Member>of(property.field, property.getter, property.setter)
                         .flatMap(Stream::ofNullable)
                         .findFirst()
                         .<Class<?>>map(Member::getDeclaringClass)
                         .orElse(type);
-                mapped.add(new Mapped(owner, property.name, declared, property.annotations));
+                mapped.add(new Mapped(owner, property.name, declared, property.readAnnotations()));
             }
         }
         return mapped;

@@ -2,8 +2,6 @@ package org.eeoutbox.jpa.payload;
 
 import jakarta.json.bind.Jsonb;
 import org.eeoutbox.internal.payload.BeanProperty;
-import org.eeoutbox.internal.payload.BeanShape;
-import org.eeoutbox.internal.payload.FormatMismatchException;
 import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.internal.payload.JsonToken;
 import org.eeoutbox.internal.payload.ShapeWalk;
@@ -20,16 +18,6 @@ final class MismatchSearch extends ShapeWalk {
     MismatchSearch(String json, Jsonb jsonb) {
         super(json, BeanProperty::isRead);
         this.jsonb = jsonb;
-    }
-
-    @Override
-    protected void bean(BeanShape shape) {
-        if (ReadProblems.hasVariableComponent(shape.type())) {
-            throw new FormatMismatchException(
-                    "The payload cannot be read as " + shape.type().getName()
-                            + ": JSON-B cannot read a record component whose type is a type variable. Declare the value's own"
-                            + " type, or add outbox-jackson.");
-        }
     }
 
     @Override

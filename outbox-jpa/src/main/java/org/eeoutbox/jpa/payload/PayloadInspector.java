@@ -48,9 +48,14 @@ public final class PayloadInspector {
             return findings;
         }
         findings.omissions().addAll(shape(eventClass).problems);
-        ReadPlan plan = new ReadPlan(eventClass);
-        plan.zoneKeys.forEach(origin -> findings.warnings().add(ReadProblems.ofZoneKeys(origin)));
-        plan.parts.forEach((part, origin) -> {
+        for (Parts.Part part : Parts.of(eventClass, Parts.Direction.BOTH)) {
+            Class<?> raw = part.raw();
+            // The other types that cannot be read have their own warning below.
+            if (ReadProblems.hasVariableComponent(raw) || ReadProblems.isRestored(raw)) {
+                ProviderLimits.problem(part).ifPresent(findings.warnings()::add);
+            }
+        }
+        Parts.classesOf(eventClass).forEach((part, origin) -> {
             Shape shape = shape(part);
             if (!Modifier.isAbstract(part.getModifiers())) {
                 findings.warnings().addAll(shape.warnings);

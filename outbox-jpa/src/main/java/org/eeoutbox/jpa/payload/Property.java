@@ -2,26 +2,35 @@ package org.eeoutbox.jpa.payload;
 
 import static java.util.Objects.requireNonNull;
 
+import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTransient;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.eeoutbox.internal.reflect.EventClasses;
-import org.eeoutbox.internal.reflect.WovenFields;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A field, a public getter or both, paired by name as in JSON-B 3.0, section 3.7.1. */
+/**
+ * The members of a {@link JsonbClass} that concern one value, and the names that JSON-B gives it.
+ *
+ * <p>The field {@code isPaid} evidently holds the value of {@code isPaid()}, so both are one property. JSON-B pairs them only if their
+ * names match exactly (JSON-B 3.0, section 3.7.1). It calls that property {@code paid}, and ignores the field's annotations.
+ */
 final class Property {
 
+    /** The name in the source. */
     final String name;
+
+    /** Those of the field and the getter. */
     final List<Annotation> annotations = new ArrayList<>();
+
+    /** Those of the setter and the creator's parameter. */
+    final List<Annotation> inputAnnotations = new ArrayList<>();
 
     @Nullable
     Field field;
@@ -29,74 +38,93 @@ final class Property {
     @Nullable
     Method getter;
 
-    private Property(String name) {
+    @Nullable
+    Method setter;
+
+    @Nullable
+    Parameter parameter;
+
+    /** The type as which JSON-B reads the value; null if it cannot set it. */
+    @Nullable
+    Type readType;
+
+    Property(String name) {
         this.name = name;
     }
 
-    /** All properties of a class, inherited ones included. */
-    static Collection<Property> of(Class<?> type) {
-        Map<String, Property> found = new TreeMap<>();
-        for (Class<?> owner = type; owner != null && !Shape.isLibrary(owner); owner = owner.getSuperclass()) {
-            for (Field field : owner.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && !WovenFields.includes(field)) {
-                    // A field that a subclass hides is a property of its own.
-                    String name = field.getName();
-                    Property property = new Property(name);
-                    property.field = field;
-                    property.annotations.addAll(List.of(field.getAnnotations()));
-                    found.put(found.containsKey(name) ? owner.getName() + "." + name : name, property);
-                }
-            }
-        }
-        for (Class<?> owner : EventClasses.hierarchy(type)) {
-            for (Method method : owner.getDeclaredMethods()) {
-                add(method, found);
-            }
-        }
-        return found.values();
+    /** As in JavaBeans, {@code getURL} gives {@code URL}. */
+    static String beanName(Method accessor) {
+        String name = accessor.getName().replaceFirst("get|is|set", "");
+        return name.matches("|\\p{Lu}{2}.*") ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
-    private static void add(Method method, Map<String, Property> found) {
-        int modifiers = method.getModifiers();
-        if (method.getParameterCount() > 0 || Modifier.isStatic(modifiers) || !Modifier.isPublic(modifiers)) {
-            return;
-        }
-        Property property = found.get(method.getName());
-        if (method.getName().matches("(get|is).*") && mayReturnApplicationObject(method)) {
-            // JSON-B writes isOpen() as "open", as intended, but issuer() as "suer", except in a record.
-            boolean misread = method.getName().matches("(get|is)\\p{Ll}.*")
-                    && !method.getDeclaringClass().isRecord();
-            if (property == null || property.getter != null || misread) {
-                property = found.computeIfAbsent(propertyName(method), Property::new);
-            }
-            if (property.getter == null) {
-                property.getter = method;
-            }
-        }
-        if (property != null) {
-            property.annotations.addAll(List.of(method.getAnnotations()));
-        }
+    /** JSON-B's name for it, unless an annotation gives another. */
+    String beanName() {
+        return getter == null || getter.getDeclaringClass().isRecord() ? name : beanName(getter);
     }
 
-    /** Of a library's getters only those such as {@code EventObject.getSource} and {@code Throwable.getCause}. */
-    private static boolean mayReturnApplicationObject(Method getter) {
-        return !Shape.isLibrary(getter.getDeclaringClass())
-                || (!getter.getName().equals("get")
-                        && (getter.getReturnType() == Object.class || getter.getReturnType() == Throwable.class));
+    /** The field, if JSON-B pairs it with the accessors. */
+    @Nullable
+    Field pairedField() {
+        return beanName().equals(name) ? field : null;
     }
 
-    private static String propertyName(Method getter) {
-        String name = getter.getName().replaceFirst("get|is", "");
-        return name.isEmpty() ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    String writtenName() {
+        return renamed(beanName(), pairedAnnotations());
+    }
+
+    /** The name by which JSON-B fills the creator's parameter, or a record's component. */
+    String parameterName() {
+        return renamed(name, readAnnotations());
+    }
+
+    /** The name by which JSON-B calls the setter, or sets the field. */
+    String setterName() {
+        return renamed(
+                beanName(),
+                Stream.of(pairedField(), setter)
+                        .flatMap(Stream::ofNullable)
+                        .flatMap(member -> Stream.of(member.getAnnotations()))
+                        .toList());
+    }
+
+    private static String renamed(String name, List<Annotation> annotations) {
+        String result = name;
+        for (Annotation annotation : annotations) {
+            if (annotation instanceof JsonbProperty named && !named.value().isEmpty()) {
+                result = named.value();
+            }
+        }
+        return result;
+    }
+
+    private List<Annotation> pairedAnnotations() {
+        return getter == null || field == null || pairedField() != null
+                ? annotations
+                : List.of(getter.getAnnotations());
+    }
+
+    /** The annotations that JSON-B considers when it reads the value. */
+    List<Annotation> readAnnotations() {
+        return Stream.concat(pairedAnnotations().stream(), inputAnnotations.stream())
+                .toList();
     }
 
     boolean has(Class<? extends Annotation> annotation) {
         return annotations.stream().anyMatch(annotation::isInstance);
     }
 
+    boolean isReadWith(Class<? extends Annotation> annotation) {
+        return readAnnotations().stream().anyMatch(annotation::isInstance);
+    }
+
     /** Whether the application has asked JSON-B to omit it. */
     boolean isTransient() {
         return has(JsonbTransient.class) || (field != null && Modifier.isTransient(field.getModifiers()));
+    }
+
+    boolean isFinal() {
+        return field != null && Modifier.isFinal(field.getModifiers());
     }
 
     /** The declared type of the value that is written. */
@@ -112,5 +140,20 @@ final class Property {
                 || (field != null
                         && (Modifier.isPublic(field.getModifiers())
                                 || field.getDeclaringClass().isRecord()));
+    }
+
+    boolean isWritten() {
+        return isVisible() && !isTransient();
+    }
+
+    /** Whether a payload's value reaches an instance. */
+    boolean isRead() {
+        return readType != null && !isReadWith(JsonbTransient.class) && !(pairedField() != null && isTransient());
+    }
+
+    /** Whether JSON-B may set the field because it writes it. Other private fields are never published, so no payload may set them. */
+    boolean isBehindGetter() {
+        Field paired = pairedField();
+        return paired != null && getter != null && !isTransient() && paired.trySetAccessible();
     }
 }

@@ -66,9 +66,15 @@ final class ProviderReader {
             event = bind(json, type);
         } catch (RuntimeException e) {
             // The failure names the property only in a message that also quotes the value.
+            Parts.of(type, Parts.Direction.READING).stream()
+                    .filter(part -> ReadProblems.hasVariableComponent(part.raw()))
+                    .flatMap(part -> ProviderLimits.problem(part).stream())
+                    .forEach(problem -> {
+                        throw new FormatMismatchException(problem);
+                    });
             new MismatchSearch(json, plain).walk(Types.raw(type), shapes.of(type));
             if (Causes.of(e).anyMatch(DateTimeException.class::isInstance)) {
-                DatePatterns.incomplete(plan(type).parts.keySet()).ifPresent(problem -> {
+                DatePatterns.incomplete(Parts.classesOf(type).keySet()).ifPresent(problem -> {
                     throw new FormatMismatchException(problem);
                 });
             }

@@ -6,10 +6,12 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.eeoutbox.internal.payload.FieldsHeader;
 import org.eeoutbox.internal.payload.FormatMismatchException;
@@ -39,7 +43,45 @@ final class ReadBack {
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<String> changed = new TreeSet<>();
 
-    private ReadBack() {}
+    private final Set<String> reordered = new TreeSet<>();
+
+    /** Sets in different orders are equal, and so are the objects that have them. */
+    private final boolean seeksOrder;
+
+    private ReadBack(boolean seeksOrder) {
+        this.seeksOrder = seeksOrder;
+    }
+
+    /** Names the sorted sets and maps that a consumer would get in another order, since no payload has their comparators. */
+    static List<String> lostOrders(Object event, InspectedSerializer serializer) {
+        ReadBack comparison = new ReadBack(/* seeksOrder= */ true);
+        try {
+            Object copy = serializer.deserialize(serializer.serialize(event), event.getClass());
+            comparison.compare(event, copy, event.getClass().getName());
+        } catch (RuntimeException _) {
+            return List.of(); // No consumer gets such an event in any order.
+        }
+        return comparison.reordered.stream()
+                .map(
+                        place -> "A consumer would get " + place + " in its natural order, since the payload lacks its"
+                                + " comparator. Declare a List or a LinkedHashMap, or sort it again in the constructor or setter.")
+                .toList();
+    }
+
+    private void compareOrder(@Nullable Object fired, @Nullable Object copy, String place) {
+        if (fired instanceof SortedMap<?, ?> one && copy instanceof SortedMap<?, ?> other) {
+            requireNaturalOrder(one.keySet(), other.comparator(), place);
+        } else if (fired instanceof SortedSet<?> one && copy instanceof SortedSet<?> other) {
+            requireNaturalOrder(one, other.comparator(), place);
+        }
+    }
+
+    private void requireNaturalOrder(Collection<?> fired, @Nullable Comparator<?> ofCopy, String place) {
+        List<?> elements = new ArrayList<>(fired);
+        if (ofCopy == null && !elements.equals(elements.stream().sorted().toList())) {
+            reordered.add(place);
+        }
+    }
 
     /** At most one message. */
     static List<String> problems(Object event, InspectedSerializer serializer, Set<Class<?>> classes) {
@@ -55,7 +97,7 @@ final class ReadBack {
                     + rootCause(e).getClass().getName()
                     + ". Check that its formats, adapters, constructors and setters accept what is written.");
         }
-        ReadBack comparison = new ReadBack();
+        ReadBack comparison = new ReadBack(/* seeksOrder= */ false);
         if (event instanceof Collection<?> || event instanceof Map<?, ?> || event instanceof Enum<?> || copy == null) {
             comparison.compare(event, copy, name);
         } else {
@@ -93,6 +135,7 @@ final class ReadBack {
         if (fired != null && JacksonTrees.isAdapted(fired.getClass())) {
             return; // The same JSON may come back in other classes of nodes, such as a long in an IntNode.
         }
+        compareOrder(fired, copy, place);
         if (fired == null || copy == null) {
             if (!isAbsent(fired) || !isAbsent(copy)) {
                 changed.add(place);
@@ -109,7 +152,7 @@ final class ReadBack {
             if (!isSameValue(fired, copy)) {
                 changed.add(place);
             }
-        } else if (visited.add(fired) && !fired.equals(copy)) {
+        } else if (visited.add(fired) && (seeksOrder || !fired.equals(copy))) {
             compareFields(fired, copy, place);
         }
     }
@@ -136,7 +179,7 @@ final class ReadBack {
     }
 
     private void compareFields(Object fired, Object copy, String place) {
-        for (Property property : Property.of(fired.getClass())) {
+        for (Property property : new JsonbClass(fired.getClass()).declared) {
             Field field = property.field;
             // Compilers name their own fields with a $, such as Kotlin's for a lazy property.
             if (field == null

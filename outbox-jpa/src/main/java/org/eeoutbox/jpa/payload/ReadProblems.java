@@ -39,6 +39,8 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -46,7 +48,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.xml.datatype.XMLGregorianCalendar;
-import org.eeoutbox.internal.reflect.EventClasses;
 
 /** Finds the declared classes that JSON-B writes, but that a typed consumer would not get back as they were. */
 final class ReadProblems {
@@ -95,14 +96,19 @@ final class ReadProblems {
             Collection.class,
             List.class,
             Set.class,
+            SequencedSet.class,
             SortedSet.class,
             NavigableSet.class,
             EnumSet.class,
             Queue.class,
             Deque.class,
             Map.class,
+            SequencedMap.class,
             SortedMap.class,
             NavigableMap.class);
+
+    static final String NOT_RESTORED =
+            "JSON-B cannot restore that type. Use a String, a List, a Map or a record, or add a @JsonbTypeAdapter.";
 
     private ReadProblems() {}
 
@@ -117,24 +123,19 @@ final class ReadProblems {
         return "A typed consumer may not get the " + subject + " as it was fired: " + reason;
     }
 
-    static String ofZoneKeys(String origin) {
-        return "A typed consumer cannot read the TimeZone keys in " + origin + ". Use ZoneId keys.";
-    }
-
     private static Optional<String> ofLibrary(Class<?> type) {
         if (type == Object.class || type == Number.class) {
             return Optional.of("JSON-B reads every number as a BigDecimal and every object as a Map. Declare the"
                     + " value's own type.");
         }
-        boolean container = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
-        boolean restored = RESTORED.contains(type)
-                || JdkValues.reads(type)
-                || JsonValue.class.isAssignableFrom(type)
-                || (container && hasDefaultConstructor(type));
-        return restored
-                ? Optional.empty()
-                : Optional.of("JSON-B cannot restore that type. Use a String, a List, a Map or a record, or add a"
-                        + " @JsonbTypeAdapter.");
+        return isRestored(type) ? Optional.empty() : Optional.of(NOT_RESTORED);
+    }
+
+    static boolean isRestored(Class<?> library) {
+        return RESTORED.contains(library)
+                || JdkValues.reads(library)
+                || JsonValue.class.isAssignableFrom(library)
+                || (Parts.isContainer(library) && hasDefaultConstructor(library));
     }
 
     private static Optional<String> ofApplication(Class<?> type) {
@@ -142,16 +143,11 @@ final class ReadProblems {
             return Optional.empty();
         }
         if (Modifier.isAbstract(type.getModifiers())) {
-            return EventClasses.hierarchy(type).stream()
-                            .anyMatch(owner -> owner.isAnnotationPresent(JsonbTypeInfo.class))
+            return JsonbClass.inherits(type, JsonbTypeInfo.class)
                     ? Optional.empty()
                     : Optional.of("the payload does not name the subclass. List the subclasses in @JsonbTypeInfo.");
         }
-        if (hasVariableComponent(type)) {
-            return Optional.of("JSON-B cannot read a record component whose type is a type variable. Declare the"
-                    + " value's own type.");
-        }
-        if (!type.isRecord() && !Mutators.hasCreator(type) && !hasDefaultConstructor(type)) {
+        if (!type.isRecord() && Creators.of(type).isEmpty() && !hasDefaultConstructor(type)) {
             return Optional.of(
                     "JSON-B cannot create it, since it has no public or protected constructor without parameters. "
                             + Creators.ADD_ONE);
@@ -159,7 +155,7 @@ final class ReadProblems {
 
         // A record's canonical constructor is called even where JSON-B would choose another.
         List<String> doubtful = CanonicalRecords.supports(type) ? List.of() : doubtful(type);
-        if (!doubtful.isEmpty() && Mutators.hasCreator(type)) {
+        if (!doubtful.isEmpty() && Creators.of(type).isPresent()) {
             return Optional.of(
                     "JSON-B cannot set " + doubtful
                             + (Creators.hasUnnamedParameter(type)
@@ -180,9 +176,10 @@ final class ReadProblems {
 
     /** A field that is restored under another name casts no doubt on computed getters. */
     private static List<String> doubtful(Class<?> type) {
-        List<Property> properties = new ArrayList<>(Property.of(type));
+        JsonbClass model = new JsonbClass(type);
+        List<Property> properties = new ArrayList<>(model.declared);
         properties.removeAll(RenamedFields.of(type, properties));
-        return Mutators.doubtful(type, properties);
+        return model.doubtful(properties);
     }
 
     private static boolean hasDefaultConstructor(Class<?> type) {

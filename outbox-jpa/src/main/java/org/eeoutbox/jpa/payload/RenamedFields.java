@@ -1,8 +1,5 @@
 package org.eeoutbox.jpa.payload;
 
-import static java.util.Objects.requireNonNull;
-
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +21,7 @@ final class RenamedFields {
     private RenamedFields() {}
 
     static List<Property> of(Class<?> type, Collection<Property> properties) {
+        JsonbClass model = new JsonbClass(type);
         RenamedFields search = new RenamedFields();
         for (Property property : properties) {
             if (property.isTransient()) {
@@ -31,15 +29,17 @@ final class RenamedFields {
             }
             if (!property.isVisible()) {
                 search.fields.add(property);
-            } else if (property.field == null && Mutators.isRead(type, property)) {
+            } else if (property.field == null && model.restores(property)) {
                 search.getters.add(property);
             }
         }
         search.pair((field, getter) -> field.name.equalsIgnoreCase(getter.name)
-                || field.name.equalsIgnoreCase(Mutators.writtenName(getter))
-                || Mutators.parameterNames(type, getter).contains(field.name));
-        search.pair((field, getter) -> typeOf(field).equals(typeOf(getter)));
-        search.pair((field, getter) -> !Mutators.parameterNames(type, getter).isEmpty());
+                || field.name.equalsIgnoreCase(getter.writtenName())
+                || model.parameterFor(getter)
+                        .filter(each -> each.getName().equals(field.name))
+                        .isPresent());
+        search.pair((field, getter) -> field.type().equals(getter.type()));
+        search.pair((_, getter) -> model.parameterFor(getter).isPresent());
         return search.paired;
     }
 
@@ -57,11 +57,5 @@ final class RenamedFields {
                 paired.add(field);
             }
         }
-    }
-
-    private static Type typeOf(Property property) {
-        return property.getter != null
-                ? property.getter.getGenericReturnType()
-                : requireNonNull(property.field).getGenericType();
     }
 }

@@ -2,7 +2,6 @@ package org.eeoutbox.jpa.payload;
 
 import jakarta.json.bind.annotation.JsonbTypeAdapter;
 import jakarta.json.bind.annotation.JsonbTypeSerializer;
-import jakarta.json.bind.annotation.JsonbVisibility;
 import jakarta.persistence.Entity;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
@@ -65,7 +64,9 @@ final class Shape {
 
     Shape(Class<?> type) {
         customised = JacksonTrees.isAdapted(type)
-                || EventClasses.hierarchy(type).stream().anyMatch(Shape::isCustomised);
+                || JsonbClass.inherits(type, JsonbTypeAdapter.class)
+                || JsonbClass.inherits(type, JsonbTypeSerializer.class)
+                || JsonbClass.hasOwnVisibility(type);
         hibernateProxy = Stream.of(type.getInterfaces())
                 .anyMatch(each -> each.getName().equals("org.hibernate.proxy.HibernateProxy"));
         EventClasses.hierarchy(type).forEach(owner -> addAdapters(List.of(owner.getAnnotations())));
@@ -74,7 +75,7 @@ final class Shape {
         }
         Collection<Property> properties;
         try {
-            properties = Property.of(type);
+            properties = new JsonbClass(type).declared;
         } catch (LinkageError e) {
             // A library's class that names an absent optional dependency. No serializer can reflect on it either.
             return;
@@ -161,13 +162,6 @@ final class Shape {
                 && Stream.of(method.getAnnotations())
                         .noneMatch(annotation ->
                                 annotation.annotationType().getSimpleName().equals("JsonIgnore"));
-    }
-
-    private static boolean isCustomised(Class<?> type) {
-        return type.isAnnotationPresent(JsonbTypeAdapter.class)
-                || type.isAnnotationPresent(JsonbTypeSerializer.class)
-                || type.isAnnotationPresent(JsonbVisibility.class)
-                || (type.getPackage() != null && type.getPackage().isAnnotationPresent(JsonbVisibility.class));
     }
 
     static boolean isLibrary(Class<?> type) {

@@ -35,7 +35,7 @@ final class UnpairedAnnotations {
             if (getter == null) {
                 continue;
             }
-            String name = getter.getDeclaringClass().isRecord() ? getter.getName() : Mutators.beanName(getter);
+            String name = getter.getDeclaringClass().isRecord() ? getter.getName() : Property.beanName(getter);
             if (fields.stream().noneMatch(field -> field.getName().equals(name))) {
                 Getter unpaired = new Getter(getter, name, annotations(type, getter));
                 fields.stream()

@@ -1,6 +1,10 @@
 package org.eeoutbox.jpa.payload;
 
 import jakarta.json.bind.JsonbException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
+import java.util.List;
 import java.util.Optional;
 import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.log.Causes;
@@ -45,10 +49,22 @@ final class WriteFailures {
         if (!Causes.of(failure).allMatch(JsonbException.class::isInstance)) {
             return Optional.empty();
         }
-        return new ReadPlan(event.getClass())
-                .wildcards.stream()
-                        .findFirst()
-                        .map(use -> "JSON-B cannot resolve the wildcard of " + use
+        return Parts.of(event.getClass(), Parts.Direction.WRITING).stream()
+                .filter(WriteFailures::hasWildcardMember)
+                .findFirst()
+                .map(part ->
+                        "JSON-B cannot resolve the wildcard of " + part.type().getTypeName() + " in " + part.origin()
                                 + ". Use a class without type parameters, or add outbox-jackson.");
+    }
+
+    /** Whether a wildcard stands for the type of a whole member. */
+    private static boolean hasWildcardMember(Parts.Part part) {
+        List<Type> variables = List.of(part.raw().getTypeParameters());
+        return part.type() instanceof ParameterizedType generic
+                && new JsonbClass(part.raw())
+                        .declared.stream()
+                                .filter(each -> variables.contains(each.type()))
+                                .anyMatch(each -> generic.getActualTypeArguments()[variables.indexOf(each.type())]
+                                        instanceof WildcardType);
     }
 }

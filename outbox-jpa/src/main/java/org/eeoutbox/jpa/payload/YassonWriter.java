@@ -47,7 +47,7 @@ final class YassonWriter {
     /** Spares these classes the failed attempt, which Yasson logs as an error. */
     private static boolean declaresEmptySubtype(Class<?> eventClass) {
         try {
-            return ReadPlan.partsOf(eventClass).stream().anyMatch(YassonWriter::isEmptySubtype);
+            return Parts.classesOf(eventClass).keySet().stream().anyMatch(YassonWriter::isEmptySubtype);
         } catch (RuntimeException e) {
             // A class that cannot be inspected may still be written.
             return false;
@@ -58,7 +58,7 @@ final class YassonWriter {
         return !Modifier.isAbstract(type.getModifiers())
                 && EventClasses.hierarchy(type).stream()
                         .anyMatch(owner -> owner.isAnnotationPresent(JsonbTypeInfo.class))
-                && Property.of(type).stream().allMatch(each -> each.isTransient() || !each.isVisible());
+                && new JsonbClass(type).declared.stream().allMatch(each -> each.isTransient() || !each.isVisible());
     }
 
     /** Only a serializer gets at the generator. No record, because Yasson would call the event's {@code hashCode} for it. */

@@ -176,7 +176,7 @@ public class EventClassCausesTest {
 
     private String fire(Object event) {
         byte[] payload = strict.serializerOf(event).serialize(event);
-        strict.written(event);
+        strict.written(event, strict.classesOf(event));
         return new String(payload, UTF_8);
     }
 

@@ -216,7 +216,7 @@ public class FormatLocaleTest {
 
     private void fire(Object event) {
         strict.serializerOf(event).serialize(event);
-        strict.written(event);
+        strict.written(event, strict.classesOf(event));
     }
 
     private static boolean dependsOnLocale(Object event) {

@@ -39,7 +39,7 @@ public final class JohnzonApplication implements BinaryOperator<String> {
                 100_000,
                 () -> protection.serializerOf(event).serialize(event),
                 beginning -> new IllegalArgumentException("Too large: " + beginning.length()));
-        protection.written(event);
+        protection.written(event, protection.classesOf(event));
         return new String(payload, UTF_8);
     }
 }

@@ -221,7 +221,7 @@ class JsonNodeTest {
         Protection protection = new Protection(serializer, Optional.empty(), true);
         protection.check(event.getClass());
         byte[] payload = protection.serializerOf(event).serialize(event);
-        protection.written(event);
+        protection.written(event, protection.classesOf(event));
         return new String(payload, UTF_8);
     }
 
