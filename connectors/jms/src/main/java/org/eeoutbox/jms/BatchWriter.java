@@ -26,18 +26,30 @@ final class BatchWriter implements SendQueue.Writer {
     private static final int FITS_AN_EMPTY_LOG = 1 << 20;
 
     private final JmsSettings settings;
+    private final List<JmsSource> sources;
     private final JmsClient client;
     private final LongSupplier nanoClock;
     private final Deque<Part> parts = new ArrayDeque<>();
 
-    BatchWriter(JmsSettings settings, LongSupplier nanoClock) {
+    /** The sources are those of all the application's incoming channels. */
+    BatchWriter(JmsSettings settings, List<JmsSource> sources, LongSupplier nanoClock) {
         this.settings = settings;
+        this.sources = sources;
         this.client = new JmsClient(settings);
         this.nanoClock = nanoClock;
     }
 
     @Override
     public void write(List<JmsSend> batch) {
+        for (JmsSource source : sources) {
+            try {
+                source.createFor(settings);
+            } catch (Exception e) {
+                String action = "subscribe the application's own consumers to '" + source.settings.destination + "'";
+                nackAll(batch, JmsFailure.ofChannel(source.settings, action, e));
+                return;
+            }
+        }
         add(batch, false);
         while (!parts.isEmpty()) {
             Part part = parts.remove();

@@ -35,7 +35,7 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
 
     private static final int CHECK_SECONDS = 10;
 
-    private final List<JmsSettings> incoming = new CopyOnWriteArrayList<>();
+    private final List<JmsSource> incoming = new CopyOnWriteArrayList<>();
     private final List<Runnable> closers = new CopyOnWriteArrayList<>();
     private final List<ReceiveLoop<?>> waiting = new ArrayList<>();
     private final IncomingChannels channels = new IncomingChannels();
@@ -47,8 +47,8 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
     @Override
     public SubscriberBuilder<? extends Message<?>, Void> getSubscriberBuilder(Config config) {
         JmsSettings settings = JmsSettings.of(config);
-        SendQueue queue =
-                new SendQueue(new BatchWriter(settings, System::nanoTime), settings.sendTimeout, System::nanoTime);
+        SendQueue queue = new SendQueue(
+                new BatchWriter(settings, incoming, System::nanoTime), settings.sendTimeout, System::nanoTime);
         closers.add(queue::close);
         return ReactiveStreams.fromSubscriber(queue);
     }
@@ -59,9 +59,10 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
         if (settings.destination.contains("{")) {
             throw settings.invalid(settings.destinationAttribute, "one queue or topic on an incoming channel");
         }
-        incoming.add(settings);
+        JmsSource source = new JmsSource(settings);
+        incoming.add(source);
         return ReactiveStreams.<Message<?>>fromPublisher(subscriber -> {
-            JmsReceiver receiver = new JmsReceiver(settings);
+            JmsReceiver receiver = new JmsReceiver(source);
             ReceiveLoop<ReceivedMessage> loop = new ReceiveLoop<>(
                     receiver, subscriber::onNext, subscriber::onError, channels.register(settings.channel));
             receiver.afterLastTransaction(loop::stop);
@@ -111,8 +112,10 @@ public class JmsConnector implements OutgoingConnectorFactory, IncomingConnector
         if (incoming.isEmpty()) {
             return;
         }
-        FutureTask<Optional<JmsSettings>> check = new FutureTask<>(
-                () -> incoming.stream().filter(JmsConnector::lacksTransactions).findFirst());
+        FutureTask<Optional<JmsSettings>> check = new FutureTask<>(() -> incoming.stream()
+                .map(source -> source.settings)
+                .filter(JmsConnector::lacksTransactions)
+                .findFirst());
         Thread thread = ServerThreads.factory().newThread(check);
         thread.start();
         try {

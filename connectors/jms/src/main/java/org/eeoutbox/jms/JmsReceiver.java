@@ -1,11 +1,9 @@
 package org.eeoutbox.jms;
 
-import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
-import jakarta.jms.Topic;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +30,7 @@ final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTrans
     private static final long POLL_MILLIS = 500;
     private static final long BUSY_POLL_MILLIS = 100;
 
+    private final JmsSource source;
     private final JmsSettings settings;
     private final JmsClient client;
     private final LogLimiter limiter = new LogLimiter(System::nanoTime);
@@ -50,8 +49,9 @@ final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTrans
     private volatile boolean stopping;
     private final CompletableFuture<?> drained = new CompletableFuture<>();
 
-    JmsReceiver(JmsSettings settings) {
-        this.settings = settings;
+    JmsReceiver(JmsSource source) {
+        this.source = source;
+        this.settings = source.settings;
         this.client = new JmsClient(settings);
     }
 
@@ -173,36 +173,20 @@ final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTrans
         @SuppressWarnings("ReferenceEquality") // A consumer belongs to one session object.
         private void subscribe(Session active) throws JMSException {
             if (consumer == null || active != session) {
-                Destination destination = client.destination(settings.destination);
-                consumer = destination instanceof Topic topic
-                        ? subscribe(active, topic)
-                        : active.createConsumer(destination);
+                consumer = source.open(client, active);
                 session = active;
                 client.startDelivery();
             }
         }
 
-        private MessageConsumer subscribe(Session active, Topic topic) throws JMSException {
-            try {
-                return active.createSharedDurableConsumer(topic, settings.subscription);
-            } catch (UnsupportedOperationException e) {
-                String virtual = "VirtualTopic." + topic.getTopicName().replaceFirst("^VirtualTopic\\.", "");
-                throw new JMSException(
-                        "The provider has no shared durable subscriptions, which a topic needs. On ActiveMQ"
-                                + " Classic, publish to the topic '" + virtual + "', and consume the queue 'Consumer."
-                                + settings.subscription.replace('.', '-') + "." + virtual + "'.");
-            }
-        }
-
-        private void receiveOne(MessageConsumer source, Uncommitted messages) throws JMSException {
+        private void receiveOne(MessageConsumer from, Uncommitted messages) throws JMSException {
             boolean first;
             boolean idle;
             synchronized (lock) {
                 first = messages.isEmpty();
                 idle = messages.isAcked();
             }
-            Message next =
-                    idle && !first ? source.receiveNoWait() : source.receive(first ? POLL_MILLIS : BUSY_POLL_MILLIS);
+            Message next = idle && !first ? from.receiveNoWait() : from.receive(first ? POLL_MILLIS : BUSY_POLL_MILLIS);
             if (next != null) {
                 answered();
                 var message = new ReceivedMessage(

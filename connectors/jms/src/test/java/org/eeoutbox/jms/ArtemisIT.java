@@ -215,7 +215,9 @@ class ArtemisIT extends BrokerContract {
         createDestination("mixed.lasting");
         Map<String, String> attributes = attributes("mixed");
         var writer = new BatchWriter(
-                new JmsSettings("mixed", name -> Optional.ofNullable(attributes.get(name)), name -> name), () -> 0);
+                new JmsSettings("mixed", name -> Optional.ofNullable(attributes.get(name)), name -> name),
+                List.of(),
+                () -> 0);
         List<JmsFailure> nacks = new ArrayList<>();
         try {
             writer.write(

@@ -116,7 +116,7 @@ class BatchWriterTest {
         commits = 0;
         Map<String, String> attributes = Map.of("initial-context-factory", RefusingProvider.class.getName());
         var settings = new JmsSettings("orders", name -> Optional.ofNullable(attributes.get(name)), name -> name);
-        new BatchWriter(settings, () -> 0)
+        new BatchWriter(settings, List.of(), () -> 0)
                 .write(IntStream.range(0, MESSAGES).mapToObj(this::send).toList());
     }
 

@@ -21,8 +21,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
+import org.eclipse.microprofile.reactive.streams.operators.SubscriberBuilder;
+import org.eeoutbox.OutboxMessage;
 import org.eeoutbox.lab.ArtemisBroker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +67,49 @@ class ReceiverIT {
     @AfterEach
     void close() {
         connector.close();
+    }
+
+    /** After an outage at the first start, the sender can connect before the receiver does. */
+    @Test
+    @Tag("guard")
+    void theApplicationsOwnTopicKeepsWhatIsPublishedBeforeItsReceiverConnects() {
+        Map<String, String> topic = Map.of("destination", queue + ".topic", "destination-type", "topic");
+        var outgoing = connector.getSubscriberBuilder(config("orders", topic));
+        var incoming = connector.getPublisherBuilder(config("orders-loopback", topic));
+        List<String> texts = IntStream.range(0, 20).mapToObj(Integer::toString).toList();
+        Queue<String> acked = new ConcurrentLinkedQueue<>();
+
+        publish(
+                outgoing,
+                texts.stream().map(text -> event(queue + ".topic", text, acked)).toList());
+        await().atMost(Duration.ofMinutes(1)).until(() -> acked.size() == texts.size());
+        connector.applicationStarted(new Startup());
+        incoming.forEach(message -> received.add((ReceivedMessage) message)).run();
+
+        for (String text : texts) {
+            ReceivedMessage message = next();
+            assertThat(message.getPayload()).isEqualTo(text.getBytes(UTF_8));
+            message.ack();
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <M> void publish(SubscriberBuilder<M, Void> channel, List<?> messages) {
+        ReactiveStreams.concat(
+                        ReactiveStreams.fromIterable((List<M>) messages),
+                        ReactiveStreams.fromCompletionStage(new CompletableFuture<M>()))
+                .to(channel)
+                .run();
+    }
+
+    private static Object event(String destination, String text, Queue<String> acked) {
+        OutboxMessage content =
+                OutboxMessage.about("order", "1").type("placed").json(text).build();
+        return org.eclipse.microprofile.reactive.messaging.Message.of(
+                new OutgoingEvent(destination, Map.of(), content, null), () -> {
+                    acked.add(text);
+                    return CompletableFuture.completedFuture(null);
+                });
     }
 
     @Test
@@ -169,16 +217,19 @@ class ReceiverIT {
     }
 
     private void subscribe(Map<String, String> attributes) {
-        var config = new SmallRyeConfigBuilder()
-                .withDefaultValues(ArtemisIT.connection(broker.url()))
-                .withDefaultValues(attributes)
-                .withDefaultValue("channel-name", queue)
-                .build();
         connector.applicationStarted(new Startup());
         connector
-                .getPublisherBuilder(config)
+                .getPublisherBuilder(config(queue, attributes))
                 .forEach(message -> received.add((ReceivedMessage) message))
                 .run();
+    }
+
+    private static Config config(String channel, Map<String, String> attributes) {
+        return new SmallRyeConfigBuilder()
+                .withDefaultValues(ArtemisIT.connection(broker.url()))
+                .withDefaultValues(attributes)
+                .withDefaultValue("channel-name", channel)
+                .build();
     }
 
     private ReceivedMessage next() {

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UncommittedTest {
-    private final JmsReceiver receiver = new JmsReceiver(new JmsSettings("in", name -> Optional.empty(), name -> name));
+    private final JmsReceiver receiver =
+            new JmsReceiver(new JmsSource(new JmsSettings("in", name -> Optional.empty(), name -> name)));
     private long now;
     private Uncommitted messages = begin(1000, false);
 
