@@ -74,6 +74,10 @@ final class HugeRecordSearch {
         return Collections.unmodifiableSet(others);
     }
 
+    boolean isSearching() {
+        return !suspects.isEmpty();
+    }
+
     boolean isSuspect(TopicPartition id) {
         return suspects.containsKey(id);
     }
@@ -102,9 +106,14 @@ final class HugeRecordSearch {
 
     private boolean isDue(TopicPartition id) {
         Suspect suspect = suspects.get(id);
-        return suspect == null
-                || suspect.failedAt.isEmpty()
-                || clock.getAsLong() - suspect.failedAt.getAsLong() >= PAUSE.toNanos();
+        Partition partition = partitions.get(id);
+        if (suspect == null || partition == null) {
+            return true;
+        }
+        // A failure closes the consumer, which drops the earlier records that still wait for their calls.
+        boolean awaitsAcks = partition.bytes() > 0 && partition.next().equals(suspect.offset);
+        return !awaitsAcks
+                && (suspect.failedAt.isEmpty() || clock.getAsLong() - suspect.failedAt.getAsLong() >= PAUSE.toNanos());
     }
 
     private void review() {

@@ -1,6 +1,7 @@
 package org.eeoutbox.kafka;
 
 import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -83,8 +84,12 @@ final class KafkaReceiver implements BrokerReceiver<ReceivedRecord> {
     @Override
     public Client open(ReceiveLoop<ReceivedRecord> loop) {
         state.opened();
-        return new GroupMember(
-                new KafkaConsumer<>(channel.settings().consumerProperties()), channel, state, messages, loop::wake);
+        Map<String, Object> properties = channel.settings().consumerProperties();
+        if (state.hugeRecords().isSearching()) {
+            // A failed poll loses all of its records, and they may be too large only together.
+            properties.put("max.poll.records", "1");
+        }
+        return new GroupMember(new KafkaConsumer<>(properties), channel, state, messages, loop::wake);
     }
 
     @Override

@@ -103,7 +103,15 @@ final class OrderedProducer {
             stopped = true; // After a failed first login the client never sends (KAFKA-20237).
             throw loginAdvice.isEmpty() ? e : new AuthenticationException("The login failed." + loginAdvice, e);
         } catch (KafkaException e) {
-            throw stopped ? new SendAbortedException() : explain(e);
+            if (stopped) {
+                throw new SendAbortedException();
+            }
+            // By name, since kafka-clients 3.9 lacks it. The client has then given up for good (KIP-909).
+            if (e.getClass().getSimpleName().equals("BootstrapResolutionException")) {
+                stopped = true;
+                throw new BrokerUnreachableException(servers, loginAdvice);
+            }
+            throw explain(e);
         }
     }
 

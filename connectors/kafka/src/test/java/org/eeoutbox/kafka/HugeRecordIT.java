@@ -50,8 +50,54 @@ class HugeRecordIT {
         }
     }
 
+    @Test
+    void recordsThatAreTooLargeOnlyTogetherAllArrive(@TempDir Path folder) throws Exception {
+        try (KafkaBroker broker = KafkaBroker.builder().start()) {
+            broker.createTopic("orders", 1);
+            try (var producer = producer(broker)) {
+                for (int i = 0; i < 200; i++) {
+                    producer.send(new ProducerRecord<>("orders", new byte[3_000_000]))
+                            .get();
+                }
+            }
+
+            try (SmallHeapJvm node = new SmallHeapJvm(folder, Receiver.class, broker.bootstrapServers())) {
+                assertThat(node.awaitOutput("received 200", "status RECEIVING")).doesNotContain("is blocked at");
+            }
+        }
+    }
+
+    @Test
+    void theRecordsBeforeItArriveAndItsOwnOffsetIsNamed(@TempDir Path folder) throws Exception {
+        try (KafkaBroker broker = KafkaBroker.builder().start()) {
+            broker.createTopic("orders", 1);
+            try (var producer = producer(broker)) {
+                for (int i = 0; i <= 20; i++) {
+                    producer.send(new ProducerRecord<>("orders", new byte[i < 20 ? 1 : 60_000_000]))
+                            .get();
+                }
+            }
+
+            try (SmallHeapJvm node = new SmallHeapJvm(folder, Receiver.class, broker.bootstrapServers())) {
+                assertThat(node.awaitOutput("received 20", "orders-0 is blocked at offset 20"))
+                        .doesNotContain("at offset 0");
+            }
+        }
+    }
+
     /** The huge record, and then ten sound ones for each partition. */
     private static void send(KafkaBroker broker) throws Exception {
+        try (var producer = producer(broker)) {
+            producer.send(new ProducerRecord<>("orders", 1, null, new byte[60_000_000]))
+                    .get();
+            for (int i = 0; i < 30; i++) {
+                producer.send(new ProducerRecord<>("orders", i % 3, null, new byte[1]))
+                        .get();
+            }
+        }
+    }
+
+    private static KafkaProducer<byte[], byte[]> producer(KafkaBroker broker) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
                 broker.bootstrapServers(),
@@ -61,14 +107,7 @@ class HugeRecordIT {
                 100_000_000,
                 "buffer.memory",
                 100_000_000);
-        try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            producer.send(new ProducerRecord<>("orders", 1, null, new byte[60_000_000]))
-                    .get();
-            for (int i = 0; i < 30; i++) {
-                producer.send(new ProducerRecord<>("orders", i % 3, null, new byte[1]))
-                        .get();
-            }
-        }
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
     public static final class Receiver implements Subscriber<Message<Object>> {

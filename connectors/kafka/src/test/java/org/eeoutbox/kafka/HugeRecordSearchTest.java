@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.eeoutbox.kafka.ScriptedMember.FIRST;
 import static org.eeoutbox.kafka.ScriptedMember.SECOND;
 
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,5 +52,15 @@ class HugeRecordSearchTest {
         assertThat(search.toPause(Set.of())).containsExactly(SECOND);
         member.pass(2);
         assertThat(search.toPause(Set.of())).containsExactly(FIRST);
+    }
+
+    @Test
+    void theRecordsBeforeTheSuspectOneAreFinishedFirst() {
+        member.partitions.get(SECOND).positionIs(41);
+        Partition.Pending before = member.first().add(39, Optional.empty(), 1);
+        assertThat(search.toPause(Set.of())).containsExactly(FIRST);
+
+        member.first().ack(before);
+        assertThat(search.toPause(Set.of())).isEmpty();
     }
 }

@@ -70,7 +70,7 @@ class KafkaChannelIT extends BrokerContract {
                 .config("listener.name.login.scram-sha-256.sasl.jaas.config", LOGIN + ";")
                 .config("message.max.bytes", Integer.toString(MOST_BYTES))
                 .start();
-        List.of("unknown", "login", "late").forEach(channel -> broker.createTopic(channel, 3));
+        List.of("unknown", "unresolved", "login", "late").forEach(channel -> broker.createTopic(channel, 3));
     }
 
     @AfterAll
@@ -109,25 +109,29 @@ class KafkaChannelIT extends BrokerContract {
     /** As where an application starts before the service of its broker. */
     @Test
     void eventsWaitUntilTheBrokersNameIsKnown() throws Exception {
+        publishLate("unknown");
+    }
+
+    void publishLate(String channel) throws Exception {
         // A subclass may be running this test in another JVM.
         try (FileOutputStream lock = new FileOutputStream(System.getProperty("jdk.net.hosts.file") + ".lock")) {
             lock.getChannel().lock();
-            publishOnceTheNameIsKnown();
+            publishOnceTheNameIsKnown(channel);
         }
     }
 
-    private void publishOnceTheNameIsKnown() throws Exception {
+    private void publishOnceTheNameIsKnown(String channel) throws Exception {
         setNames("localhost");
-        String name = attributes("unknown").get("connector") + ".test";
+        String name = channel + "." + attributes(channel).get("connector") + ".test";
         more.put("bootstrap.servers", broker.bootstrapServers().replace("127.0.0.1", name));
         more.put("lazy-client", "true");
-        start("unknown");
-        appendRound("unknown", 1);
+        start(channel);
+        appendRound(channel, 1);
         awaitPause();
         awaitPause();
         setNames("localhost " + name);
         awaitDrained();
-        assertDelivered("unknown", 1);
+        assertDelivered(channel, 1);
     }
 
     /** In one step: the tests of another broker read the same file. */

@@ -31,6 +31,12 @@ class OutboxKafkaChannelIT extends KafkaChannelIT {
         pollUntil(() -> failures.stream().anyMatch(AuthenticationException.class::isInstance));
     }
 
+    @Test
+    void eventsAlsoLeaveIfTheClientHasGivenUpResolvingTheBrokersName() throws Exception {
+        more.put("bootstrap.resolve.timeout.ms", "100");
+        publishLate("unresolved");
+    }
+
     /** This connector reads no maps, so it rejects a reference to one. */
     @Test
     @Override
