@@ -285,7 +285,7 @@ public final class KeyAudit {
             if (channel.isEnabled() && (connected.contains(channel) || connector.startsWith("outbox-"))) {
                 boolean incoming = channel.prefix().startsWith(INCOMING);
                 Rule rule = attributes
-                        .<Rule>map(each -> AttributeCheck.ofChannel(connector, each, incoming)::check)
+                        .map(each -> ruleOf(channel, AttributeCheck.ofChannel(connector, each, incoming)))
                         .orElse(Rule.ACCEPT);
                 add(channel.ownPrefixes(), rule);
                 shared.addAll(channel.sharedPrefixes());
@@ -293,6 +293,19 @@ public final class KeyAudit {
             }
         }
         add(shared, known.isEmpty() ? Rule.ACCEPT : AttributeCheck.ofConnector(connector, known)::check);
+    }
+
+    /** Another profile or source may give the channel a connector that reads the destination's key. */
+    private Rule ruleOf(ChannelProperties channel, AttributeCheck attributes) {
+        Optional<String> connector = channel.value(CONNECTOR);
+        if (connectorKeys.stream()
+                .filter(each -> ConfigKey.of(each.getKey()).matches("*" + channel.prefix() + CONNECTOR))
+                .anyMatch(each -> !connector.equals(Optional.of(each.getValue().strip())))) {
+            return attributes::check;
+        }
+        DestinationCheck destination = new DestinationCheck(channel, attributes.read());
+        return (key, attribute) ->
+                attributes.check(key, attribute).map(each -> destination.review(each, key, attribute));
     }
 
     private static Optional<KnownAttributes> knownAttributes(

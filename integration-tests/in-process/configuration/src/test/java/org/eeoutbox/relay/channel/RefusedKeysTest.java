@@ -53,6 +53,8 @@ class RefusedKeysTest {
             shared   | all.outbox-kafka.ssl.enabled                  | outbox-kafka.security.protocol
             shared   | all.outbox-kafka.security-protocol            | outbox-kafka.security.protocol
             own      | in.orders-loopback.group-id                   | group.id
+            own      | out.orders.destination                        | outgoing.orders.topic'
+            own      | out.orders.exchange.name                      | the destination is 'orders'
             own      | out.order.topic                               | orders.topic
             own      | out.orders-loopback.group.id                  | incoming.orders-loopback.group.id
             own      | out.orders.kafka.security.protocol            | orders.security.protocol
@@ -83,7 +85,8 @@ class RefusedKeysTest {
             shared   | outbox.channel.order.max-rate
             own      | outbox.consumer.invoices.timeout
             own      | outbox.channel.borders.max-rate
-            own      | out.orders.exchange.name
+            shared   | out.orders.destination
+            own      | out.orders.exchange.type
             own      | out.order.connector
             """)
     void aKeyThatMayBeForAnotherApplicationOrConnectorIsOnlyLogged(String source, String key) throws IOException {
@@ -104,6 +107,37 @@ class RefusedKeysTest {
         DeploymentFacts facts = facts("orders", KAFKA + settings, WAR);
 
         assertThatThrownBy(() -> ignored(facts)).hasMessageContainingAll("has no effect", advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # own file                                                                                       | refused with
+            out.orders.connector=outbox-jms out.orders.queue=sales                                           | orders.destination'
+            in.orders.connector=outbox-kafka in.orders.destination=sales                                     | incoming.orders.topic'
+            out.orders.connector=outbox-jms out.orders.queue=sales out.orders.destination=sales              |
+            out.orders.connector=outbox-kafka out.orders.destination=sales out.orders.topic=sales            |
+            out.orders.connector=outbox-kafka out.orders.destination=orders                                  |
+            out.orders.connector=outbox-kafka out.orders.destination=sales all.outbox-kafka.topic=sales      |
+            out.orders.connector=outbox-kafka out.orders.destination=sales %prod.mp.messaging.outgoing.orders.connector=outbox-jms |
+            """)
+    void aDestinationInAnotherConnectorsTermsFailsIfTheChannelWouldUseAnotherOne(String file, String advice)
+            throws IOException {
+        Files.write(
+                Files.createDirectories(classes.resolve("META-INF")).resolve("microprofile-config.properties"),
+                settings(file).entrySet().stream().map(Object::toString).toList());
+        String consumer = file.startsWith("in.")
+                ? " in.orders.group.id=g"
+                : " in.orders-loopback.connector=outbox-kafka in.orders-loopback.group.id=g";
+        DeploymentFacts facts = facts("orders", file + consumer, WAR);
+
+        if (advice == null) {
+            assertThat(PlanLog.of(() -> ignored(facts)))
+                    .singleElement()
+                    .asString()
+                    .contains("does not read it");
+        } else {
+            assertThatThrownBy(() -> ignored(facts)).hasMessageContainingAll("the destination is 'orders'", advice);
+        }
     }
 
     private DeploymentFacts withKey(String source, String key) throws IOException {
