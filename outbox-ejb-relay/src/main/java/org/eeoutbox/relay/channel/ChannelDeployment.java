@@ -9,9 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,6 +25,7 @@ import org.eeoutbox.internal.config.ConfigApi;
 import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.RelayMode;
 import org.eeoutbox.internal.consumer.ReadChecks;
+import org.eeoutbox.internal.consumer.SpecializedBeans;
 import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.host.DeploymentReport;
@@ -56,6 +59,8 @@ import org.jspecify.annotations.NullMarked;
 @SuppressWarnings("NullAway.Init") // Each step sets what the later ones read.
 public class ChannelDeployment implements UnpublishedChannels {
 
+    private record ManagedBean(Bean<?> bean, AnnotatedType<?> type, boolean ejb) {}
+
     // Before the fields, some of which need that API.
     {
         ConfigApi.require();
@@ -66,6 +71,8 @@ public class ChannelDeployment implements UnpublishedChannels {
     final MessagingEnvironment environment = new MessagingEnvironment();
 
     private final Set<Class<?>> eventClasses = ConcurrentHashMap.newKeySet();
+    private final Queue<ManagedBean> managedBeans = new ConcurrentLinkedQueue<>();
+    private final SpecializedBeans specialized = new SpecializedBeans();
     private final FiredClasses fired = new FiredClasses();
     private final Set<Outboxed> eventsOfOtherWars = new HashSet<>();
     private final Problems problems = new Problems();
@@ -175,15 +182,24 @@ public class ChannelDeployment implements UnpublishedChannels {
     /** Notes an enabled managed bean. In its type, the methods that are taken over have {@code Dispatched} for {@code Incoming}. */
     public void addManagedBean(Bean<?> bean, AnnotatedType<?> type, boolean ejb) {
         environment.add(bean);
-        boolean added = problems.attempt(() -> consumerBeans.add(bean, type, ejb));
+        specialized.add(type.getJavaClass());
+        managedBeans.add(new ManagedBean(bean, type, ejb));
+    }
+
+    private void addConsumers(ManagedBean managed) {
+        boolean added = problems.attempt(() -> consumerBeans.add(managed.bean(), managed.type(), managed.ejb()));
         if (added && MessagingEnvironment.HAS_API && plan.problems().isEmpty()) {
-            problems.attempt(() -> new UnfedChannels(facts.messaging(), facts.config()).requireFed(type));
+            problems.attempt(() -> new UnfedChannels(facts.messaging(), facts.config()).requireFed(managed.type()));
         }
     }
 
     /** Adds what is wrong to the report. */
     public void check(DeploymentReport report) {
         this.report = report;
+        managedBeans.stream()
+                .filter(each -> !specialized.contains(each.type().getJavaClass()))
+                .forEach(this::addConsumers);
+        managedBeans.clear();
         if (problems.isEmpty()) {
             problems.attempt(consumerBeans::requireOnePerChannel);
         }

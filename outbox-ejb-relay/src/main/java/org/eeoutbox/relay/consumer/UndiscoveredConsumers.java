@@ -26,7 +26,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds classes that have an {@code @Incoming} method but by mistake are not beans. CDI does not report a class without
- * a scope to extensions, so this reads the class files of each jar or folder that has a consumer. Thread-safe.
+ * a scope to extensions, so this reads the class files of the WAR, and of each jar that has a consumer or a {@code
+ * beans.xml}. Thread-safe.
  */
 @NullMarked
 public final class UndiscoveredConsumers {
@@ -48,12 +49,15 @@ public final class UndiscoveredConsumers {
     /** Returns a sentence for each class that has an {@code @Incoming} method but is not a bean. To be called once all beans are known. */
     public synchronized List<String> problems() {
         Map<String, ArchiveClasses> archives = new TreeMap<>();
+        ArchiveClasses.withAnnotatedBeans(ApplicationLoader.of(UndiscoveredConsumers.class))
+                .forEach(archive -> archives.put(archive.root(), archive));
         consumers.stream()
                 .flatMap(consumer -> ArchiveClasses.of(consumer).stream())
                 .forEach(archive -> archives.put(archive.root(), archive));
         return archives.values().stream()
                 .flatMap(archive -> candidates(archive).stream())
                 .filter(type -> beans.stream().noneMatch(type::isAssignableFrom))
+                .distinct()
                 .sorted(Comparator.comparing(Class::getName))
                 .flatMap(type -> mistake(type)
                         .map(text ->
@@ -80,9 +84,7 @@ public final class UndiscoveredConsumers {
     private static void collect(ArchiveClasses archive, String text, Predicate<Class<?>> matches, Set<Class<?>> found)
             throws IOException {
         for (String name : archive.containing(text)) {
-            Class<?> type = load(name, archive.member().getClassLoader())
-                    .filter(matches)
-                    .orElse(null);
+            Class<?> type = load(name, archive.loader()).filter(matches).orElse(null);
             if (type != null && found.add(type) && Modifier.isAbstract(type.getModifiers())) {
                 collect(archive, name.replace('.', '/'), type::isAssignableFrom, found);
             }

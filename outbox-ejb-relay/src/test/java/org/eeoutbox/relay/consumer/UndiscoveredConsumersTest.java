@@ -96,7 +96,8 @@ class UndiscoveredConsumersTest {
             Files.writeString(folder.resolve("Order.class"), "none");
         }
 
-        assertThat(new ArchiveClasses(Scoped.class, "wsjar:" + war.toUri() + "!/WEB-INF/classes/").containing("marker"))
+        assertThat(new ArchiveClasses(Scoped.class.getClassLoader(), "wsjar:" + war.toUri() + "!/WEB-INF/classes/")
+                        .containing("marker"))
                 .containsExactly("shop.Mailer");
     }
 }

@@ -224,11 +224,13 @@ public class Capture implements Outbox {
                 .filter(type -> !type.equals(message.type()))
                 .isPresent();
         if (consumer.channels().contains(channel) && !delayed && !retyped) {
-            throw new OutboxMessageException("The consumer "
-                    + consumer.beanClass().getName() + "." + consumer.method().getName()
-                    + " has fired the event " + message.type() + " that it is handling. Its channel '" + channel
-                    + "' would deliver that to it again, in an endless loop. To reach an observer, fire a class that"
-                    + " is not @Outboxed. To be called again later, throw a RetryAfterException.");
+            throw new OutboxMessageException(
+                    "The consumer "
+                            + consumer.beanClass().getName() + "."
+                            + consumer.method().getName()
+                            + " has fired the event " + message.type() + " that it is handling. Its channel '" + channel
+                            + "' would deliver that to it again, in an endless loop. To reach an observer, fire a class that"
+                            + " is not @Outboxed. To work in pages, give the event a page number, and fire it with the next one.");
         }
     }
 

@@ -27,6 +27,7 @@ import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.config.Setting;
 import org.eeoutbox.internal.consumer.ConsumerSignature;
 import org.eeoutbox.internal.consumer.InboxOnlyConsumer.Caller;
+import org.eeoutbox.internal.consumer.SpecializedBeans;
 import org.eeoutbox.internal.host.ApplicationLoader;
 import org.eeoutbox.internal.reflect.EventClasses;
 import org.jspecify.annotations.NullMarked;
@@ -45,6 +46,7 @@ public class InboxDeployment {
     private final List<IdempotentMethod> methods = new ArrayList<>();
     private final Set<ConsumerSignature> signatures = new LinkedHashSet<>();
     private final Set<String> typedConsumers = new TreeSet<>();
+    private final SpecializedBeans specialized = new SpecializedBeans();
     private Config config;
     private volatile boolean customized;
 
@@ -126,8 +128,9 @@ public class InboxDeployment {
                 && !method.isSynthetic();
     }
 
-    /** Notes whether the application can change messages on their way from a connector to a method. */
+    /** Notes whether a bean replaces another, or can change messages on their way from a connector to a method. */
     public void addBean(Bean<?> bean) {
+        specialized.add(bean.getBeanClass());
         if (bean.getTypes().stream()
                         .anyMatch(
                                 type -> MESSAGE_HOOK.matcher(type.getTypeName()).matches())
@@ -143,6 +146,7 @@ public class InboxDeployment {
      */
     public void check(Predicate<ConsumerSignature> dispatched, Problems problems) {
         config = ConfigProvider.getConfig(ApplicationLoader.of(InboxDeployment.class));
+        signatures.removeIf(method -> specialized.contains(method.beanClass()));
         for (ConsumerSignature method : signatures) {
             if (dispatched.test(method)) {
                 problems.attempt(() -> typedConsumers.add(IdempotentMethod.consumerOf(method)));

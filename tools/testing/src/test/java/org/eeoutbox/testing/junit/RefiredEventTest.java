@@ -103,7 +103,8 @@ class RefiredEventTest {
 
         assertThatThrownBy(outbox::relay)
                 .hasStackTraceContaining("Observers.consume has fired the event placed that it is handling")
-                .hasStackTraceContaining("not @Outboxed");
+                .hasStackTraceContaining("not @Outboxed")
+                .hasStackTraceContaining("a page number");
 
         assertThat(calls).hasValue(1);
         assertThat(outbox.committed(Placed.class)).hasSize(1);

@@ -4,12 +4,16 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.example.mail.LoneMailer;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.eeoutbox.lab.AppServer;
 import org.eeoutbox.lab.Http;
@@ -27,6 +31,7 @@ class StartMessagesIT {
 
     private static final String PAYARA = "PAYARA_ENLISTMENT PAYARA_DATA_SOURCES PAYARA_UNDEPLOYMENT PAYARA_TRANSACTIONS"
             + " WELD_OBSERVERS ECLIPSELINK_BATCHES ECLIPSELINK_TENANTS";
+    private static final String UNIT = "META-INF/persistence.xml";
     private static final Pattern CHECKED = Pattern.compile("The guard (\\w+) has found its names");
     private static final Pattern OUTCOME = Pattern.compile("CWWKZ000[13]I|(?s:CWWKZ000[24]E.*\\n)");
 
@@ -70,6 +75,45 @@ class StartMessagesIT {
             assertThat(server.awaitLog(0, "The class .*Unscoped has an @Incoming method.*"))
                     .contains("Add @ApplicationScoped");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAYARA_MICRO", "WILDFLY", "LIBERTY"})
+    void soDoesOneThatIsAloneInItsArchiveUnlessThatHasNoBeans(Server kind) throws Exception {
+        String refusal = "The class .*LoneMailer has an @Incoming method.*";
+        try (AppServer server = kind.startEmpty(directory)) {
+            assertThat(server.tryDeploy(withMailerJar("annotated", ""))).isFalse();
+            server.awaitLog(0, refusal);
+
+            int from = server.logText().length();
+            Path alone = War.create(directory.resolve("alone.war"))
+                    .withLibrariesOf(GettingStarted.LOCAL_WAR, jar -> true)
+                    .withResource(UNIT, GettingStarted.files().get("src/main/resources/" + UNIT))
+                    .withClass(LoneMailer.class)
+                    .path();
+            assertThat(server.tryDeploy(alone)).isFalse();
+            server.awaitLog(from, refusal);
+
+            assertThat(server.tryDeploy(withMailerJar("none", """
+                    <beans xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0" bean-discovery-mode="none"/>"""))).isTrue();
+            assertThat(server.tryDeploy(withMailerJar("library", null))).isTrue();
+        }
+    }
+
+    private Path withMailerJar(String name, String beansXml) throws IOException {
+        String file = LoneMailer.class.getName().replace('.', '/') + ".class";
+        Path jar = directory.resolve(name + ".jar");
+        try (FileSystem files = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
+            Files.createDirectories(files.getPath(file).getParent());
+            Files.copy(Path.of("target/test-classes", file), files.getPath(file));
+            if (beansXml != null) {
+                Files.writeString(
+                        Files.createDirectory(files.getPath("META-INF")).resolve("beans.xml"), beansXml);
+            }
+        }
+        return new War(Files.copy(GettingStarted.LOCAL_WAR, directory.resolve(name + ".war")))
+                .withLibrary(jar)
+                .path();
     }
 
     @Test
