@@ -67,7 +67,7 @@
           <execution>
             <id>default-war</id>
             <configuration>
-              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/consumers/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**</packagingExcludes>
+              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/consumers/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**,**/bench/export/**</packagingExcludes>
             </configuration>
           </execution>
           <execution>
@@ -79,7 +79,19 @@
             </goals>
             <configuration>
               <classifier>consumers</classifier>
-              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/app/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
+              <packagingExcludes>WEB-INF/classes/org/eeoutbox/bench/app/**,WEB-INF/classes/org/eeoutbox/bench/isolation/**,**/bench/export/**,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- for bin/bench consumers, table export -->
+            <id>export</id>
+            <phase>package</phase>
+            <goals>
+              <goal>war</goal>
+            </goals>
+            <configuration>
+              <classifier>export</classifier>
+              <packagingExcludes>**/bench/app/**,**/bench/consumers/**,**/bench/isolation/**,WEB-INF/classes/META-INF/microprofile-config.properties</packagingExcludes>
             </configuration>
           </execution>
           <execution>

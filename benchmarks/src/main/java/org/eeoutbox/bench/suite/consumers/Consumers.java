@@ -56,6 +56,8 @@ import picocli.CommandLine.Option;
           first-minute   local delivery and Spring Modulith in new JVMs,
                          without a warm-up; about 3 minutes per round
           kafka          a slow Kafka consumer at concurrency 16 and 1
+          export         from a local channel to Kafka, by a consumer and
+                         by an observer
           heap           heap at ten times the backlog
           connectors     outbox-kafka and smallrye-kafka
           quickstart     its size and deployment time with each of them""")
@@ -82,6 +84,7 @@ public final class Consumers implements Subcommand {
             "latency",
             NAMASTACK,
             Target.EVERY,
+            Export.TABLE,
             FirstMinute.TABLE);
 
     @Option(names = "--rounds", paramLabel = "N", description = "Default: ${DEFAULT-VALUE}.")
@@ -139,8 +142,8 @@ public final class Consumers implements Subcommand {
     @Override
     public List<String> artifacts() {
         return tables.contains(QUICKSTART)
-                ? List.of(WAR, Checkout.QUICKSTART_WAR, KAFKA_QUICKSTART + "/target/shop.war")
-                : List.of(WAR);
+                ? List.of(WAR, Export.WAR, Checkout.QUICKSTART_WAR, KAFKA_QUICKSTART + "/target/shop.war")
+                : List.of(WAR, Export.WAR);
     }
 
     @Override
@@ -161,7 +164,7 @@ public final class Consumers implements Subcommand {
             if (tables.contains(FirstMinute.TABLE)) {
                 System.out.println(new FirstMinute(lab, configuration, backlog(), firstMinute).measure(rounds));
             }
-            if (!List.of(FirstMinute.TABLE, QUICKSTART).containsAll(tables)) {
+            if (!List.of(FirstMinute.TABLE, QUICKSTART, Export.TABLE).containsAll(tables)) {
                 try (PayaraOutbox server = lab.configured("outbox", configuration);
                         PayaraOutbox baseline = baselineCheckout == null
                                 ? null
@@ -170,6 +173,10 @@ public final class Consumers implements Subcommand {
                     server.awaitReady();
                     measure(lab, server, baseline, producer);
                 }
+            }
+            if (tables.contains(Export.TABLE)) {
+                Progress.say("Measuring the export");
+                System.out.println(new Export(lab, 5 * aggregates).measure(rounds));
             }
             if (tables.contains(QUICKSTART)) {
                 Progress.say("Deploying the quickstart");
