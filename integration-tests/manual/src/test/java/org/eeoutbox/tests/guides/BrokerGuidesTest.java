@@ -40,8 +40,31 @@ class BrokerGuidesTest {
 
     @Test
     void kafka() throws Exception {
-        assertPublishes(KAFKA.properties("outgoing.orders.connector") + KAFKA.properties("topic"));
+        assertPublishes(KAFKA.properties("topic"));
         assertConsumes(KAFKA.properties("incoming.orders.connector") + KAFKA.properties("failure-strategy"));
+    }
+
+    @Test
+    void anApplicationReadsItsOwnTopic() throws Exception {
+        try (Application shop = new Project()
+                .properties(STRICT + KAFKA.properties("orders-loopback"))
+                .deploy()) {
+            shop.assertPrinted("INFO OUTBOX-320 … in the group 'billing.orders'.");
+        }
+    }
+
+    @Test
+    void anObserverExportsInTheBusinessTransaction() throws Exception {
+        try (Application shop = new Project()
+                .java(Guide.quote("guide/07-kafka.md", "java", "record SaleMade"))
+                .java(KAFKA.java("class Export"))
+                .properties(STRICT + Guide.quote("guide/07-kafka.md", "properties", "outgoing.sales"))
+                .deploy()) {
+            shop.outbox().inRolledBackTransaction(() -> shop.call("Orders", "place", TEN));
+            shop.call("Orders", "place", TEN);
+
+            assertThat(shop.outbox().committed(shop.type("SaleMade"))).hasSize(1);
+        }
     }
 
     @Test
@@ -49,7 +72,7 @@ class BrokerGuidesTest {
         try (Application billing = kafkaConsumer().deploy()) {
             billing.assertPrinted("INFO OUTBOX-364 … This line pins it: " + GROUP);
         }
-        assertThat(KAFKA.properties("group.id")).endsWith(GROUP);
+        assertThat(KAFKA.properties("orders.group.id")).endsWith(GROUP);
     }
 
     @Test

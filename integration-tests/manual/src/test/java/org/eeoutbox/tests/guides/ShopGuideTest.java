@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
+import org.eeoutbox.OutboxSchedule;
 import org.eeoutbox.spi.AesGcmProtector;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,8 +32,15 @@ class ShopGuideTest {
     static final Guide TESTING = chapter("06-testing", "mvn", "mockito-core");
 
     @RegisterExtension
-    static final Guide KAFKA =
-            chapter("07-kafka", "kafka_2.13", "process.roles", "StorageTool", "slf4j", "updateOutboxContract", "curl");
+    static final Guide KAFKA = chapter(
+            "07-kafka",
+            "kafka_2.13",
+            "process.roles",
+            "StorageTool",
+            "slf4j",
+            "updateOutboxContract",
+            "curl",
+            "\"amount\"");
 
     @RegisterExtension
     static final Guide MONITORING = chapter("09-monitoring", "/health", "/metrics");
@@ -55,12 +65,9 @@ class ShopGuideTest {
         return text.replaceAll("mail-down|[\\w-]+\\.json", Matcher.quoteReplacement(folder + "/") + "$0");
     }
 
-    /** The pages show the status with Kafka, but this test's channel is local. */
+    /** The pages show the status with the export, but this test's node has no connector. */
     private static String localStatus(Guide page) {
-        return page.block("console", "status")
-                .replace(
-                        "Receiving on 1 node. No event is late, blocked or quarantined.",
-                        "No event is late, blocked or quarantined.");
+        return page.block("console", "status").replaceAll("(?m)^(orders +export|sales) .*\n", "");
     }
 
     private Project shop() throws IOException {
@@ -78,9 +85,58 @@ class ShopGuideTest {
                 .properties(FAILURES.properties("timeout"));
     }
 
+    private Project exportingShop() throws IOException {
+        return shop().java(KAFKA.java("record SaleMade"))
+                .java(KAFKA.java("class Export"))
+                .test(inFolder(KAFKA.java("class ContractTest")))
+                .properties(KAFKA.properties("outgoing.sales"));
+    }
+
+    @Test
+    void theExportFiresOnceAndEncryptsWhatThePublicClassMarks() throws Exception {
+        Project project = exportingShop()
+                .edit("OrderPlaced", "BigDecimal total", "@org.eeoutbox.Sensitive BigDecimal total")
+                .edit("SaleMade", "BigDecimal amount", "@org.eeoutbox.Sensitive BigDecimal amount")
+                .properties("outbox.payload.keys=2026a:" + Tutorial.KEY);
+        try (Application shop = project.deploy()) {
+            shop.call("Orders", "place", Tutorial.TOTAL);
+            shop.outbox().relay();
+            shop.outbox().redeliver();
+
+            shop.assertRows(
+                    "SELECT content_type FROM outbox_published WHERE channel = 'sales'", AesGcmProtector.CONTENT_TYPE);
+            assertThat(shop.outbox().published(shop.type("SaleMade")).getFirst())
+                    .hasFieldOrPropertyWithValue("amount", Tutorial.TOTAL);
+        }
+    }
+
+    @Test
+    void aCancelledEventIsNotExported() throws Exception {
+        Project project = exportingShop().java("""
+                        @Outboxed(aggregate = "order", type = "order.due", channel = "orders", ordered = false)
+                        public record OrderDue(@AggregateId UUID orderId, @AvailableAt Duration after) {}""").edit("Export", "    @Incoming", """
+                        @Incoming("orders") @Idempotent("export")
+                        public void on(OrderDue event) { sales.fire(new SaleMade(event.orderId(), null)); }
+                        @Incoming""");
+        try (Application shop = project.deploy()) {
+            UUID cancelled = UUID.randomUUID();
+            shop.fire(
+                    shop.create("OrderDue", cancelled, Duration.ofHours(1)),
+                    shop.create("OrderDue", Tutorial.ORDER, Duration.ofHours(1)));
+            shop.outbox().relay();
+            OutboxSchedule schedule = shop.beans().select(OutboxSchedule.class).get();
+            shop.outbox().inTransaction(() -> schedule.cancel(shop.type("OrderDue"), cancelled));
+            shop.outbox().advanceTime(Duration.ofHours(1));
+            shop.outbox().relay();
+
+            shop.assertRows(
+                    "SELECT aggregateid FROM outbox_published WHERE channel = 'sales'", Tutorial.ORDER.toString());
+        }
+    }
+
     @Test
     void theShopsTestsPassAndCatchARename() throws Exception {
-        Project project = shop().properties(KAFKA.properties("orders-loopback"))
+        Project project = exportingShop()
                 .test(TESTING.java("class BillingTest"))
                 .test(TESTING.java("class OrdersTest"))
                 .test(TESTING.java("class MailerTest"));
@@ -94,7 +150,7 @@ class ShopGuideTest {
         project.test(TESTING.java("class BillingTest").replaceFirst("outbox.expectFailure.*", ""));
         Output.assertThrown(TESTING.block("text", "If the test expects"), project::runTests);
 
-        Project renamed = shop().properties(Tutorial.KAFKA).edit("OrderCancelled", "reason", "cause");
+        Project renamed = exportingShop().edit("OrderCancelled", "reason", "cause");
         Output.assertThrown(inFolder(TESTING.block("text", "breaks its contract")), renamed::runTests);
     }
 
@@ -214,9 +270,9 @@ class ShopGuideTest {
         Project project = new Project()
                 .without("Orders", "Billing", "Invoice", "OrderPlaced")
                 .java(KAFKA.java("class Shipping"))
-                .properties(KAFKA.properties("shipping.orders"));
+                .properties(KAFKA.properties("shipping.sales"));
         try (Application shipping = project.deploy()) {
-            shipping.outbox().receive("orders", "order.placed", "{\"orderId\":\"" + Tutorial.ORDER + "\",\"total\":1}");
+            shipping.outbox().receive("sales", "sale.made", "{\"orderId\":\"" + Tutorial.ORDER + "\",\"amount\":1}");
 
             assertThat(shipping.printed()).contains("Shipping " + Tutorial.ORDER);
         }

@@ -18,8 +18,8 @@ final class Tutorial {
     static final String BILLING =
             "@ApplicationScoped public class Billing { @PersistenceContext EntityManager em; %s }";
 
-    /** The settings of the guide's chapter on Kafka. */
-    static final String KAFKA = Guide.quote("guide/07-kafka.md", "properties", "orders-loopback");
+    /** The settings with which the shop reads its own topic. */
+    static final String KAFKA = Guide.quote("topics/brokers/kafka.md", "properties", "orders-loopback");
 
     /** Keeps a test from waiting seconds for a retry. */
     static final String SHORT_DELAYS = "outbox.attempts.min-delay=10ms";

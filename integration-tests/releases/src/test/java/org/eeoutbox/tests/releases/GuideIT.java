@@ -122,14 +122,13 @@ class GuideIT {
     private void kafka(GuideChapter page) throws IOException {
         running.add(shop.start(page.next("kafka.Kafka"), ""));
         shop.addDependencies(page.next("outbox-kafka"));
-        shop.configure(page.next("orders-loopback"));
+        shop.configure(page.next("outgoing.sales"));
         shop.run(page.next("updateOutboxContract"));
         restart();
-        shop.run(page.next("curl"));
+        assertContains(shop.run(page.next("curl")), page.next("amount"));
         awaitOutput(INVOICES, "\"total\":7.5");
-        awaitLog("OUTBOX-520");
         // ShopGuideTest runs the second application.
-        page.next("shipping.orders");
+        page.next("shipping.sales");
         page.next("class Shipping");
     }
 

@@ -35,19 +35,20 @@ public final class GettingStarted {
                 .collect(Collectors.toMap(Sample::file, Sample::text));
     }
 
-    /** The configuration after the guide's chapter on Kafka. */
+    /** The configuration with which the shop reads its own topic. */
     public static String kafkaConfig(String bootstrapServers) throws IOException {
         return files().get("src/main/resources/" + CONFIG)
-                + ofKafkaChapter("properties", "orders-loopback").replace("localhost:9092", bootstrapServers);
+                + sample("docs/topics/brokers/kafka.md", "properties", "orders-loopback")
+                        .replace("localhost:9092", bootstrapServers);
     }
 
     /** The dependencies that the guide's chapter on Kafka adds. */
     public static String kafkaDependencies() {
-        return ofKafkaChapter("xml", "outbox-kafka");
+        return sample("docs/guide/07-kafka.md", "xml", "outbox-kafka");
     }
 
-    private static String ofKafkaChapter(String language, String text) {
-        return Markdown.page("docs/guide/07-kafka.md").code(language).stream()
+    private static String sample(String page, String language, String text) {
+        return Markdown.page(page).code(language).stream()
                 .filter(block -> block.contains(text))
                 .findFirst()
                 .orElseThrow();
