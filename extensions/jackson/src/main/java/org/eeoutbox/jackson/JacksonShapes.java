@@ -28,10 +28,14 @@ import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import java.io.IOException;
 import java.lang.reflect.AccessibleObject;
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -115,7 +119,9 @@ final class JacksonShapes {
         }
         boolean tree = reader.logicalType() == LogicalType.Untyped
                 || !type.getRawClass().getPackageName().startsWith("java.");
-        return !tree && checksValues(type) ? ExactValues.JACKSON.of(type.getRawClass()) : ValueShape.ANY;
+        return !tree && checksValues(type)
+                ? ExactValues.JACKSON.of(type.getRawClass())
+                : formatted(type, config.getDefaultPropertyFormat(type.getRawClass()));
     }
 
     private static boolean isStandard(@Nullable JsonDeserializer<?> reader) {
@@ -193,6 +199,7 @@ final class JacksonShapes {
                         property.findAliases(mapper.getDeserializationConfig()).stream()
                                 .map(PropertyName::getSimpleName))
                 .toList();
+        JsonFormat format = property.getAnnotation(JsonFormat.class);
         JsonSetter nulls = property.getAnnotation(JsonSetter.class);
         boolean converted = (nulls != null && (nulls.nulls() != Nulls.DEFAULT || nulls.contentNulls() != Nulls.DEFAULT))
                 || !(property.getValueDeserializer() instanceof BeanDeserializerBase
@@ -200,7 +207,6 @@ final class JacksonShapes {
                 || Stream.of(
                                 JsonDeserialize.class,
                                 JsonSerialize.class,
-                                JsonFormat.class,
                                 JsonTypeInfo.class,
                                 JsonIgnoreProperties.class,
                                 JsonIncludeProperties.class)
@@ -210,7 +216,35 @@ final class JacksonShapes {
                 names,
                 property instanceof CreatorProperty ? Input.CREATOR : Input.SETTER,
                 output,
-                () -> converted ? ValueShape.ANY : of(property.getType()));
+                () -> converted
+                        ? ValueShape.ANY
+                        : format == null
+                                ? of(property.getType())
+                                : formatted(property.getType(), JsonFormat.Value.from(format)));
+    }
+
+    /** Of the values that have a format, only the dates with a pattern are checked. */
+    private ValueShape formatted(JavaType type, JsonFormat.Value format) {
+        Class<?> raw = type.getRawClass();
+        if (!format.hasPattern()
+                || format.isLenient()
+                || !mapper.getRegisteredModuleIds().contains(JacksonPayloads.MODULE)) {
+            return ValueShape.ANY;
+        }
+        if (type.getContentType() != null
+                && (raw.isArray() || raw.getPackageName().startsWith("java."))) {
+            ValueShape content = formatted(type.getContentType(), format);
+            if (type.isMapLikeType()) {
+                return new ValueShape.Entries(ValueShape.ANY, content);
+            }
+            return type.isReferenceType() ? content : new ValueShape.Elements(raw, content);
+        }
+        Locale locale = format.hasLocale()
+                ? format.getLocale()
+                : mapper.getDeserializationConfig().getLocale();
+        return Stream.of(TemporalAccessor.class, Date.class, Calendar.class).anyMatch(type::isTypeOrSubTypeOf)
+                ? ExactValues.JACKSON.ofDate(raw, format.getPattern(), locale)
+                : ValueShape.ANY;
     }
 
     private @Nullable Output output(BeanDescription bean, @Nullable BeanPropertyDefinition property) {

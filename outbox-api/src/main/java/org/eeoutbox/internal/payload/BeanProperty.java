@@ -1,5 +1,6 @@
 package org.eeoutbox.internal.payload;
 
+import jakarta.json.stream.JsonParser.Event;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -10,6 +11,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -86,11 +88,24 @@ public final class BeanProperty {
     }
 
     boolean omitsOnlyNull() {
-        return output != null && output.omitsOnlyNull();
+        return output != null && output.omitsOnlyNull() && !isPrimitive();
     }
 
     boolean isPrimitive() {
         return output != null && typeOf(output.accessor()).isPrimitive();
+    }
+
+    /** Whether a value can be this property's, although only one of their names begins with "is". A boolean needs a boolean. */
+    boolean mayBeFlag(Event value) {
+        Class<?> type = shape() instanceof ValueShape.Scalar scalar
+                ? scalar.type()
+                : output == null ? Object.class : typeOf(output.accessor());
+        boolean flag = type == boolean.class || type == Boolean.class || type == AtomicBoolean.class;
+        return switch (value) {
+            case START_OBJECT, START_ARRAY -> false;
+            case VALUE_TRUE, VALUE_FALSE -> flag;
+            default -> flag || shape() instanceof ValueShape.Scalar;
+        };
     }
 
     ValueShape shape() {

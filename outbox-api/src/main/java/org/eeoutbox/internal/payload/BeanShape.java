@@ -1,5 +1,6 @@
 package org.eeoutbox.internal.payload;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** A class that is read property by property. Immutable. */
 public final class BeanShape implements ValueShape {
@@ -27,7 +27,7 @@ public final class BeanShape implements ValueShape {
     private final Set<String> ignored;
     private final boolean open;
     private final Map<String, Integer> byName;
-    private final Map<String, BeanProperty> bySpelling = new HashMap<>();
+    private final Map<String, List<BeanProperty>> bySpelling = new HashMap<>();
 
     /**
      * Describes a class.
@@ -50,7 +50,9 @@ public final class BeanShape implements ValueShape {
                 byName.putIfAbsent(alias, index);
             }
             if (property.isRead()) {
-                bySpelling.putIfAbsent(spelling(property.name()), property);
+                bySpelling
+                        .computeIfAbsent(spelling(property.name()), _ -> new ArrayList<>())
+                        .add(property);
             }
         }
     }
@@ -62,14 +64,18 @@ public final class BeanShape implements ValueShape {
      * @return the same text for each of those
      */
     public static String spelling(String name) {
-        boolean flag = name.length() > 2
-                && name.regionMatches(true, 0, "is", 0, 2)
-                && (!Character.isLetterOrDigit(name.charAt(2))
-                        || (name.charAt(1) == 's' && Character.isUpperCase(name.charAt(2))));
-        return (flag ? name.substring(2) : name)
+        return (hasIsPrefix(name) ? name.substring(2) : name)
                 .replace("_", "")
                 .replace("-", "")
                 .toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether a name begins with the word "is". */
+    static boolean hasIsPrefix(String name) {
+        return name.length() > 2
+                && name.regionMatches(true, 0, "is", 0, 2)
+                && (!Character.isLetterOrDigit(name.charAt(2))
+                        || (name.charAt(1) == 's' && Character.isUpperCase(name.charAt(2))));
     }
 
     /** {@return the class} */
@@ -104,9 +110,8 @@ public final class BeanShape implements ValueShape {
         return byName.getOrDefault(name, -1);
     }
 
-    /** Finds the property that is read and has a name, in this or another spelling. */
-    @Nullable
-    BeanProperty spelledLike(String name) {
-        return bySpelling.get(spelling(name));
+    /** Finds the properties that are read and have a name, in this or another spelling. */
+    List<BeanProperty> spelledLike(String name) {
+        return bySpelling.getOrDefault(spelling(name), List.of());
     }
 }

@@ -69,6 +69,29 @@ public enum ExactValues {
                 /* formatted= */ false);
     }
 
+    /**
+     * Describes a date or a time that has a pattern.
+     *
+     * @param type its class
+     * @param pattern that of its annotation
+     * @param locale that of the pattern's names
+     * @return a shape that rejects a date which does not exist
+     */
+    public ValueShape ofDate(Class<?> type, String pattern, Locale locale) {
+        try {
+            Predicate<String> exists = this == JACKSON && !TemporalAccessor.class.isAssignableFrom(type)
+                    ? ExactTimes.withDateFormat(pattern, locale)
+                    : ExactTimes.withFormatter(pattern, locale);
+            return new Scalar(
+                    type,
+                    token -> token.kind() != Event.VALUE_STRING || exists.test(token.text()),
+                    /* formatted= */ true);
+        } catch (IllegalArgumentException _) {
+            // Such as the constants of JsonbDateFormat, which are no patterns.
+            return ValueShape.ANY;
+        }
+    }
+
     /** {@return the shape of a {@code byte[]}'s elements, which other languages write without a sign} */
     public Scalar ofByteInArray() {
         return of(byte.class, between(Byte.MIN_VALUE, 255));

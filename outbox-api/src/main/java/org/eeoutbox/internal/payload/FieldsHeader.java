@@ -142,7 +142,7 @@ public record FieldsHeader(Set<String> nulls, Set<String> omitted, Set<String> o
                 }
 
                 @Override
-                public void end(List<BeanProperty> absent) {
+                public void end(List<BeanProperty> absent, boolean sharesName) {
                     for (BeanProperty property : absent) {
                         if (property.isWritten()) {
                             (property.omitsOnlyNull() ? header.nulls : header.omitted)

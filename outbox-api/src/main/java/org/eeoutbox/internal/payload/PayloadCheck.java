@@ -5,9 +5,10 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Date;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,13 +24,15 @@ import org.jspecify.annotations.Nullable;
  * library would get wrong in silence, and leaves the rest to it.
  *
  * <p>An absent property is no fault by itself: producers omit nulls and zeros, and classes gain fields. It is one if the object also has
- * a name that the class does not know, and the value seems to be there.
+ * a name that the class does not know, and the value seems to be there: in another spelling, under its former name, or in an envelope.
  */
 public final class PayloadCheck extends ShapeWalk {
     private static final int MAX_NAMES = 10;
 
     /** A producer may send a map where the class has a bean, and its keys, such as addresses or ids, are data. */
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}_$@][\\p{L}_-]{0,49}\\d{0,2}");
+
+    private static final Set<String> ENVELOPES = Set.of("data", "message", "payload", "after");
 
     private static final FieldsHeader NO_HEADER = new FieldsHeader(Set.of(), Set.of(), Set.of());
 
@@ -54,7 +57,7 @@ public final class PayloadCheck extends ShapeWalk {
      * @param type the consumer's class
      * @param shape that of the class
      * @param origin what is known about the writer
-     * @return the same instance, or a copy with the nulls that must replace initial values
+     * @return the same instance, or a copy with the nulls that must replace initial values, and with times in place of days
      * @throws org.eeoutbox.OutboxPayloadException if a value would be changed or lost
      */
     public static String check(String json, Type type, ValueShape shape, PayloadOrigin origin) {
@@ -66,6 +69,9 @@ public final class PayloadCheck extends ShapeWalk {
     protected void scalar(JsonToken token, Scalar shape, BeanProperty place) {
         if (!shape.exact().test(token)) {
             throw new ValueMismatchException(place.owner(), place.name(), shape.type());
+        }
+        if (shape.type() == Date.class && !shape.formatted()) {
+            ExactTimes.startOfSqlDate(token.text()).ifPresent(this::replace);
         }
     }
 
@@ -94,13 +100,10 @@ public final class PayloadCheck extends ShapeWalk {
         private final List<String> unknown = new ArrayList<>(0);
         private final Map<BeanProperty, String> respelled = new HashMap<>(0);
 
-        /** The most properties of the class that one object within the unknown values has, and the name around it. */
-        private Set<BeanProperty> nested = Set.of();
+        private final boolean topLevel = tokens.position() == 0;
 
-        private String wrapper = "";
-
-        /** Whether that object is in an array or a string, where it is more likely a part than the event itself. */
-        private boolean indirect;
+        /** The class's properties that are inside a member with an envelope's name, and that name. */
+        private final Map<BeanProperty, String> wrapped = new HashMap<>(0);
 
         Comparison(BeanShape bean, BeanProperty place) {
             this.bean = bean;
@@ -127,68 +130,64 @@ public final class PayloadCheck extends ShapeWalk {
             if (unknown.size() < MAX_NAMES) {
                 unknown.add(name);
             }
-            BeanProperty similar = bean.spelledLike(name);
-            if (similar != null) {
-                respelled.putIfAbsent(similar, name);
+            for (BeanProperty similar : bean.spelledLike(name)) {
+                if (BeanShape.hasIsPrefix(name) == BeanShape.hasIsPrefix(similar.name()) || similar.mayBeFlag(value)) {
+                    respelled.putIfAbsent(similar, name);
+                }
             }
-            searchNested(name, value, false);
+            if (topLevel && ENVELOPES.contains(name.toLowerCase(Locale.ROOT))) {
+                searchEnvelope(name, value);
+            } else {
+                tokens.skip(value);
+            }
         }
 
-        private void searchNested(String outer, Event value, boolean inArray) {
-            if (value == Event.START_ARRAY) {
-                for (Event element = tokens.next(); element != Event.END_ARRAY; element = tokens.next()) {
-                    searchNested(outer, element, true);
-                }
-            } else if (value == Event.START_OBJECT) {
-                Set<BeanProperty> found = new HashSet<>(0);
+        private void searchEnvelope(String envelope, Event value) {
+            if (value == Event.START_OBJECT) {
                 while (tokens.next() != Event.END_OBJECT) {
-                    BeanProperty similar = bean.spelledLike(tokens.text());
-                    if (similar != null) {
-                        found.add(similar);
-                    }
-                    searchNested(outer, tokens.next(), inArray);
+                    bean.spelledLike(tokens.text()).forEach(each -> wrapped.put(each, envelope));
+                    searchEnvelope(envelope, tokens.next());
                 }
-                note(outer, found, inArray);
-            } else if (value == Event.VALUE_STRING && place.name().isEmpty()) {
-                searchText(outer, tokens.text());
-            }
-        }
-
-        /** Some envelopes, such as that of Amazon SNS, have the JSON in a string. */
-        private void searchText(String outer, String text) {
-            if (text.startsWith("{")) {
-                note(
-                        outer,
-                        bean.properties().stream()
-                                .filter(each -> each.isRead() && text.contains('"' + each.name() + '"'))
-                                .collect(Collectors.toSet()),
-                        true);
-            }
-        }
-
-        private void note(String outer, Set<BeanProperty> found, boolean isIndirect) {
-            if (found.size() > nested.size() || (found.size() == nested.size() && indirect && !isIndirect)) {
-                nested = found;
-                wrapper = outer;
-                indirect = isIndirect;
+            } else if (value == Event.VALUE_STRING && tokens.text().startsWith("{")) {
+                // Some envelopes, such as that of Amazon SNS, have the JSON in a string.
+                String text = tokens.text();
+                bean.properties().stream()
+                        .filter(each -> text.contains('"' + each.name() + '"'))
+                        .forEach(each -> wrapped.put(each, envelope));
+            } else {
+                tokens.skip(value);
             }
         }
 
         @Override
-        public void end(List<BeanProperty> absent) {
+        public void end(List<BeanProperty> absent, boolean sharesName) {
             List<BeanProperty> missing = new ArrayList<>(0);
             for (BeanProperty property : absent) {
-                if (origin.relation() != Relation.VIEW && wasNull(property) && property.hasInitialValue()) {
-                    addNull(property.name());
-                }
-                if (!unknown.isEmpty() && property.isRead() && !wasNull(property) && !wasOmitted(property)) {
+                if (origin.relation() != Relation.VIEW && wasNull(property)) {
+                    restoreNull(property);
+                } else if (!unknown.isEmpty() && property.isRead() && !wasNull(property) && !wasOmitted(property)) {
                     missing.add(property);
                 }
             }
             if (!missing.isEmpty()) {
                 refuseOtherSpelling(missing);
-                refuseEnvelope(missing, bean.properties().size() - absent.size());
+                refuseEnvelope(missing, topLevel && !sharesName);
                 refuseRename(missing);
+            }
+        }
+
+        private void restoreNull(BeanProperty property) {
+            if (property.hasInitialValue()) {
+                addNull(property.name());
+            } else if (property.isPrimitive()
+                    && property.isRead()
+                    && property.shape() instanceof Scalar scalar
+                    && !wasOmitted(property)) {
+                throw new NameMismatchException(
+                        bean.type(),
+                        "its '" + property.name() + "' was fired as null, which the type " + scalar.type()
+                                + " cannot hold. Declare the wrapper type again, or raise the event's version and set"
+                                + " a value in an Upcaster bean.");
             }
         }
 
@@ -212,15 +211,22 @@ public final class PayloadCheck extends ShapeWalk {
             }
         }
 
-        /** A part that the class leaves out may share a name with it, so the nested object has to fit at least as well. */
-        private void refuseEnvelope(List<BeanProperty> missing, int present) {
+        /** An event with the header was fired as it is, so either sign alone is only a class that leaves out a part. */
+        private void refuseEnvelope(List<BeanProperty> missing, boolean onlyOtherNames) {
             List<BeanProperty> inside =
-                    missing.stream().filter(nested::contains).toList();
-            if (!inside.isEmpty() && (indirect ? present == 0 : nested.size() >= present)) {
+                    missing.stream().filter(wrapped::containsKey).toList();
+            if (!inside.isEmpty() && (onlyOtherNames || !hasHeader)) {
                 throw new NameMismatchException(
                         bean.type(),
-                        "it has " + names(inside) + " only inside " + shown(List.of(wrapper)) + ". Add that property to"
-                                + " the consumer's class, with a class of its own for the content.");
+                        "it has " + names(inside) + " only inside " + shown(List.of(wrapped.get(inside.getFirst())))
+                                + ". Add that property to the consumer's class, with a class of its own for the content,"
+                                + " or take a JsonObject.");
+            }
+            if (onlyOtherNames && !hasHeader) {
+                throw new NameMismatchException(
+                        bean.type(),
+                        "it has " + shown(unknown) + " but none of " + names(missing) + ", like an envelope or a"
+                                + " pointer. Declare a property that is always sent, or take a JsonObject.");
             }
         }
 

@@ -19,8 +19,8 @@ public abstract class ShapeWalk {
         /** A name that the class does not know. Its value, which is not null, has just begun and must be consumed. */
         void unknown(String name, Event value);
 
-        /** The object has ended without these properties; often none. */
-        void end(List<BeanProperty> absent);
+        /** The object has ended without these properties, often none. It shares a name if the class knows any of its names. */
+        void end(List<BeanProperty> absent, boolean sharesName);
     }
 
     final JsonTokens tokens;
@@ -108,7 +108,7 @@ public abstract class ShapeWalk {
             }
 
             @Override
-            public void end(List<BeanProperty> absent) {}
+            public void end(List<BeanProperty> absent, boolean sharesName) {}
         };
     }
 
@@ -183,15 +183,18 @@ public abstract class ShapeWalk {
         Differences differences = differences(bean, place);
         List<BeanProperty> properties = bean.properties();
         boolean[] present = new boolean[properties.size()];
+        boolean sharesName = false;
         while (tokens.next() != Event.END_OBJECT) {
             String name = tokens.text();
             Event value = tokens.next();
             int index = bean.indexOf(name);
+            boolean known = index >= 0 || bean.knows(name);
+            sharesName |= known;
             if (index >= 0) {
                 present[index] = true;
                 BeanProperty property = properties.get(index);
                 visit(value, visited.test(property) ? property.shape() : ValueShape.ANY, property);
-            } else if (value == Event.VALUE_NULL || bean.knows(name)) {
+            } else if (value == Event.VALUE_NULL || known) {
                 tokens.skip(value);
             } else {
                 differences.unknown(name, value);
@@ -203,6 +206,6 @@ public abstract class ShapeWalk {
                 absent.add(properties.get(index));
             }
         }
-        differences.end(absent);
+        differences.end(absent, sharesName);
     }
 }

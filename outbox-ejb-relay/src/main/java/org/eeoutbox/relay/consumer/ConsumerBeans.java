@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.Config;
+import org.eeoutbox.internal.config.Problems;
 import org.eeoutbox.internal.consumer.Dispatched;
 import org.eeoutbox.internal.consumer.ReadChecks;
 import org.eeoutbox.internal.host.ApplicationLoader;
@@ -111,8 +112,28 @@ public final class ConsumerBeans {
                 beans.select(PayloadSerializer.class).isUnsatisfied(),
                 readsWithJsonb ? null : context.decoder().deserializer());
         ParameterChecks checks = checkClasses(refined, facts, mapping);
+        requireVersions(refined, context.decoder());
         return new ConsumerRegistry(
                 refined, this::byName, new Declarations(refined, facts, config), context, checks, config);
+    }
+
+    /** A class that was written for the upcaster's result would get the old values, such as cents for euros. */
+    private void requireVersions(List<ConsumerPlan> refined, PayloadDecoder decoder) {
+        Problems problems = new Problems();
+        for (ConsumerBean method : refined.stream()
+                .flatMap(plan -> byName(plan.channel()).values().stream())
+                .flatMap(List::stream)
+                .toList()) {
+            for (EventSelector.Choice choice : method.selector().choices()) {
+                if (decoder.hasUpcaster(choice.type()) && choice.lacksVersion(config)) {
+                    String problem = "takes " + choice.javaType().getTypeName() + ", whose @ConsumedEvent names no"
+                            + " version, so the Upcaster of '" + choice.type() + "' would never be called for it. Set"
+                            + " the version that the class reads: version = 2 or later, or 1 for unconverted events";
+                    problems.add(method.consumer().problem(problem));
+                }
+            }
+        }
+        problems.throwIfAny();
     }
 
     /** Checks the classes as {@link #registry} will, unless that needs a bean of the application. */

@@ -60,6 +60,15 @@ public record EventSelector(List<Choice> choices) {
             return Math.max(version, defaultVersion);
         }
 
+        /** Whether version 1 is read only because neither {@link ConsumedEvent} nor the class names a version. */
+        boolean lacksVersion(Config config) {
+            return defaultVersion == 1
+                    && !declaresEvent
+                    && choice(javaType, config)
+                            .filter(ofClass -> ofClass.version != 0)
+                            .isEmpty();
+        }
+
         /** The same choice without upcasting. */
         public Choice inAnyVersion() {
             return new Choice(type, subtype, 0, javaType, 0, declaresEvent);

@@ -140,7 +140,22 @@ final class PayloadDecoder {
         }
         PayloadOrigin origin =
                 originOf(event.metadata(), choice.relationTo(event.metadata(), /* upcast= */ bytes != clear));
-        return parse(type, jsonAdvice(bytes), () -> deserializer.deserialize(checked(bytes, type, origin), type));
+        byte[] checked = parse(type, jsonAdvice(bytes), () -> checked(bytes, type, origin));
+        // The check has added the nulls, so they are to blame if the stored payload can be read.
+        return parse(
+                type,
+                jsonAdvice(bytes),
+                () -> deserializer.deserialize(checked, type),
+                () -> checked != bytes && isReadable(bytes, type));
+    }
+
+    private boolean isReadable(byte[] payload, Type type) {
+        try {
+            deserializer.deserialize(payload, type);
+            return true;
+        } catch (RuntimeException _) {
+            return false;
+        }
     }
 
     @SuppressWarnings("ReferenceEquality") // UNCHECKED is a sentinel.
@@ -186,10 +201,12 @@ final class PayloadDecoder {
             return true;
         }
         // Data that is yet to be upcast need not have any of the class's property names.
-        String eventType = event.attribute("type").orElse("");
-        boolean mayBeUpcast =
-                upcasters.keySet().stream().anyMatch(step -> step.type().equals(eventType));
-        return !mayBeUpcast && found.suitsBetterThanItsData(properties, bean::knows);
+        return !hasUpcaster(event.attribute("type").orElse(""))
+                && found.suitsBetterThanItsData(properties, bean::knows);
+    }
+
+    boolean hasUpcaster(@Nullable String eventType) {
+        return upcasters.keySet().stream().anyMatch(step -> step.type().equals(eventType));
     }
 
     PayloadFormats formats() {

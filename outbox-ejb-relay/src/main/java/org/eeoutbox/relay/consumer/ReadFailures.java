@@ -3,6 +3,7 @@ package org.eeoutbox.relay.consumer;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,9 +23,19 @@ final class ReadFailures {
             Pattern.compile("org\\.eeoutbox\\.(jpa\\.payload|jackson|internal|relay\\.consumer)\\..*");
     private static final Pattern JDK = Pattern.compile("(java|javax|jdk|sun)\\..*");
 
+    private static final String VALUE_ADVICE =
+            ". Let that code accept the stored value, or convert the value with an Upcaster bean, or repair the event.";
+    private static final String NULL_ADVICE =
+            ", because its property was fired as null, and that null replaces the initial value. Let the setter accept null.";
+
     private ReadFailures() {}
 
     static <T> T parse(Type type, String advice, Supplier<T> parser) {
+        return parse(type, advice, parser, () -> false);
+    }
+
+    /** Asks {@code failsOnNull} only after the application's code has thrown: whether a null that was fired is the cause. */
+    static <T> T parse(Type type, String advice, Supplier<T> parser, BooleanSupplier failsOnNull) {
         try {
             return parser.get();
         } catch (LostStateException
@@ -42,10 +53,9 @@ final class ReadFailures {
                     .collect(Collectors.joining(", "));
             throw new OutboxPayloadException("The payload cannot be read as " + type.getTypeName()
                     + applicationCode(root)
-                            .map(
-                                    code -> ": " + code + " threw a "
-                                            + root.getClass().getName() + ". Let that code accept"
-                                            + " the stored value, or convert the value with an Upcaster bean, or repair the event.")
+                            .map(code ->
+                                    ": " + code + " threw a " + root.getClass().getName()
+                                            + (failsOnNull.getAsBoolean() ? NULL_ADVICE : VALUE_ADVICE))
                             .orElse(" (" + names + "). " + advice));
         }
     }

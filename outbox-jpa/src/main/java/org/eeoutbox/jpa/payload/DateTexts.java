@@ -33,7 +33,7 @@ final class DateTexts extends ShapeWalk {
     @Override
     protected void scalar(JsonToken token, ValueShape.Scalar shape, BeanProperty place) {
         String text = token.text();
-        if (Date.class.isAssignableFrom(shape.type()) && text.endsWith("Z" + ZONE)) {
+        if (Date.class.isAssignableFrom(shape.type()) && !shape.formatted() && text.endsWith("Z" + ZONE)) {
             replace(text.substring(0, text.length() - ZONE.length()));
         }
     }

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -93,9 +94,10 @@ final class JsonbShapes {
         if (property == null) {
             return ExactValues.JSONB.of(type);
         }
-        if (LocaleFormats.isDate(type)
-                && !property.formats(JsonbDateFormat.class).isEmpty()) {
-            return ValueShape.ANY;
+        List<JsonbDateFormat> formats = property.formats(JsonbDateFormat.class);
+        if (LocaleFormats.isDate(type) && !formats.isEmpty()) {
+            JsonbDateFormat reading = formats.getLast();
+            return ExactValues.JSONB.ofDate(type, reading.value(), Locale.forLanguageTag(reading.locale()));
         }
         return FormattedNumbers.of(type, property).orElseGet(() -> ExactValues.JSONB.of(type));
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value that JSON-B alone would change arrives as it was fired, or its delivery fails. The fire succeeds. */
 @SuppressWarnings("JavaUtilDate") // Applications still have it in their events.
@@ -123,6 +125,21 @@ public class ChangedValuesTest {
         Timestamp time = Timestamp.valueOf("2024-02-03 01:02:03.123456");
 
         assertThat(deliver(new Dated(time))).isEqualTo(new Dated(new Date(time.getTime())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTC", "Europe/Berlin", "America/Los_Angeles"})
+    void aSqlDateInADatePropertyArrivesEqual(String zone) {
+        TimeZone before = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone(zone));
+        try {
+            Dated event = new Dated(java.sql.Date.valueOf("2027-01-05"));
+
+            assertThat(deliver(event)).isEqualTo(event);
+            assertThat(warnings(event)).isEmpty();
+        } finally {
+            TimeZone.setDefault(before);
+        }
     }
 
     private static Object deliver(Object event) {

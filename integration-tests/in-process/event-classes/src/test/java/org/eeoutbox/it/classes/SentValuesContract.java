@@ -9,8 +9,10 @@ import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.eeoutbox.Outbox;
 import org.eeoutbox.OutboxMessage;
@@ -19,25 +21,37 @@ import org.eeoutbox.it.classes.ValueShop.Account;
 import org.eeoutbox.it.classes.ValueShop.CardPayment;
 import org.eeoutbox.it.classes.ValueShop.Charged;
 import org.eeoutbox.it.classes.ValueShop.ChargedBefore;
+import org.eeoutbox.it.classes.ValueShop.Contact;
 import org.eeoutbox.it.classes.ValueShop.Counted;
+import org.eeoutbox.it.classes.ValueShop.CountedBefore;
+import org.eeoutbox.it.classes.ValueShop.Customer;
+import org.eeoutbox.it.classes.ValueShop.CustomerBefore;
+import org.eeoutbox.it.classes.ValueShop.Dated;
 import org.eeoutbox.it.classes.ValueShop.Noted;
 import org.eeoutbox.it.classes.ValueShop.NotedBefore;
 import org.eeoutbox.it.classes.ValueShop.NotedLater;
 import org.eeoutbox.it.classes.ValueShop.Paid;
 import org.eeoutbox.it.classes.ValueShop.Payment;
+import org.eeoutbox.it.classes.ValueShop.Ping;
 import org.eeoutbox.it.classes.ValueShop.Priced;
 import org.eeoutbox.it.classes.ValueShop.PricedBefore;
+import org.eeoutbox.it.classes.ValueShop.Prospect;
 import org.eeoutbox.it.classes.ValueShop.Refund;
 import org.eeoutbox.it.classes.ValueShop.Secret;
 import org.eeoutbox.it.classes.ValueShop.SecretBefore;
 import org.eeoutbox.it.classes.ValueShop.Settings;
 import org.eeoutbox.it.classes.ValueShop.Shipped;
+import org.eeoutbox.it.classes.ValueShop.Tagged;
 import org.eeoutbox.it.classes.ValueShop.Untyped;
 import org.eeoutbox.it.classes.ValueShop.View;
+import org.eeoutbox.it.classes.ValueShop.Viewed;
+import org.eeoutbox.it.classes.ValueShop.Visitor;
+import org.eeoutbox.it.classes.ValueShop.Wrapped;
 import org.eeoutbox.testing.junit.TestOutbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer gets the value that was sent, or the event is kept. Each library runs this. */
@@ -69,11 +83,11 @@ abstract class SentValuesContract {
         return OutboxMessage.about("order", id).channel("shop").type(type).json(json.replace('\'', '"'));
     }
 
-    private void receive(String type, String json) {
+    void receive(String type, String json) {
         outbox.receive(message(type, json).build());
     }
 
-    private void assertKept(Runnable delivery, String... causes) {
+    void assertKept(Runnable delivery, String... causes) {
         int before = outbox.parked().size();
         assertThatThrownBy(delivery::run)
                 .rootCause()
@@ -146,11 +160,122 @@ abstract class SentValuesContract {
                 "{'messageId':'m','message':{'id':'1','amountCents':1250},'host':{'id':'h'}}",
                 "{'before':null,'after':{'id':'1','amount_cents':1250},'source':{'table':'orders'},'op':'c'}",
                 "{'id':'m','data':{'id':'1','amountCents':1250}}",
-                "{'records':[{'id':'1','amountCents':1250}]}",
+                "{'id':'m','data':{'object':{'amountCents':1250}}}",
+                "{'id':'m','payload':'{\\'amountCents\\':1250}'}",
                 "{'Type':'Notification','Message':'{\\'id\\':\\'1\\',\\'amountCents\\':1250}'}"
             })
     void anEnvelopeIsKept(String json) {
         assertKept(() -> receive("viewed", json), "'amountCents'", "only inside");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'records':[{'id':'1','amountCents':1250}]}",
+                "{'encoding':'base64','data':'eyJpZCI6IjEiLCJhbW91bnRDZW50cyI6MTI1MH0='}",
+                "{'s3BucketName':'large','s3Key':'eyJpZCI6'}"
+            })
+    void aPayloadWithOnlyOtherNamesIsKept(String json) {
+        assertKept(
+                () -> receive("viewed", json),
+                "but none of",
+                "'amountCents'",
+                "Declare a property that is always sent, or take a JsonObject");
+    }
+
+    @Test
+    void noOtherNameOrNoPropertyIsNoEnvelope() {
+        receive("viewed", "{}");
+        receive("viewed", "{'other':null}");
+        receive("viewed", "{'id':null,'other':1}");
+        receive("pinged", "{'other':1}");
+        receive("tree", "{'other':'x'}");
+        receive("wrapped", "{'id':'1','gift':{'data':{'phone':'1'}}}");
+
+        View empty = new View(null, 0, null);
+        assertThat(ValueShop.RECEIVED)
+                .containsExactly(
+                        empty,
+                        empty,
+                        empty,
+                        new Ping(),
+                        Map.of("other", "x"),
+                        new Wrapped("1", new Contact(null), null, null, null, null));
+    }
+
+    @Test
+    void aPartMayHaveTheNameOfAnAbsentProperty() {
+        receive("customer", "{'id':'8','employer':{'phone':'1'}}");
+        fire(new CustomerBefore("8", new Contact("1"), null));
+
+        assertThat(ValueShop.RECEIVED).containsExactly(new Customer("8", null), new Customer("8", null));
+    }
+
+    @Test
+    void aFiredEventIsAnEnvelopeOnlyByBothSigns() {
+        fire(new CustomerBefore(id, null, new Contact("1")));
+        fire(new Visitor(id));
+        assertThat(ValueShop.RECEIVED).containsExactly(new Customer(id, null), new Customer(null, null));
+        ValueShop.RECEIVED.clear();
+
+        assertKept(() -> fire(new Prospect(id, new Contact("1"))), "'phone' only inside 'data'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'is_gift':false", "'is_gift':0", "'paid':{'cents':1}"})
+    void aFlagIsNoSpellingOfAPart(String member) {
+        receive("wrapped", "{'id':'1'," + member + "}");
+
+        assertThat(ValueShop.RECEIVED).containsExactly(new Wrapped("1", null, null, null, null, null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"active, is_active, true", "active, is_active, 1", "isPaid, paid, true", "isBonus, is_bonus, true"})
+    void anotherSpellingOfAFlagIsKept(String property, String name, String value) {
+        assertKept(
+                () -> receive("wrapped", "{'id':'1','" + name + "':" + value + "}"),
+                "spells '" + property + "' as '" + name + "'");
+    }
+
+    @Test
+    void aNullForWhatIsNowAPrimitiveIsKept() {
+        assertKept(() -> fire(new CountedBefore(id, null)), "'count' was fired as null", "type int", "Upcaster");
+    }
+
+    @Test
+    void aViewHasZeroForANullAndAPrimitiveTakesAWrappersValue() {
+        fire(new Viewed(id, null));
+        fire(new CountedBefore(id, 7));
+
+        assertThat(ValueShop.RECEIVED).containsExactly(new View(id, 0, null), new Counted(id, 7));
+    }
+
+    @Test
+    void aSetterThatRejectsAFiredNullIsNamed() {
+        assertKept(() -> fire(Tagged.withNull()), "Tagged.setTags(ValueShop.java:", "was fired as null", "accept null");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "day, 31.04.2027",
+        "day, 29.02.2027",
+        "day, 04.31.2027",
+        "time, 31.04.2027 10:00",
+        "time, 04.31.2027 10:00",
+        "named, 31 Juni 2027"
+    })
+    void aDateThatDoesNotExistIsKept(String property, String text) {
+        assertKept(() -> receive("dated", "{'" + property + "':'" + text + "'}"), "its '" + property + "'");
+    }
+
+    @Test
+    void aDateWithAPatternArrives() {
+        receive("dated", "{'day':'29.02.2028','time':'30.04.2027 24:00','named':'31 März 2027'}");
+
+        Date midnight = Date.from(Instant.parse("2027-05-01T00:00:00Z"));
+        assertThat(ValueShop.RECEIVED)
+                .containsExactly(
+                        new Dated(LocalDate.of(2028, 2, 29), midnight, LocalDate.of(2027, 3, 31), null, null, null));
     }
 
     @Test

@@ -2,7 +2,11 @@ package org.eeoutbox.it.classes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Date;
 import java.util.Map;
+import org.eeoutbox.it.classes.ValueShop.Dated;
 import org.eeoutbox.it.classes.ValueShop.NotedLater;
 import org.eeoutbox.jackson.JacksonPayloads;
 import org.eeoutbox.testing.junit.OutboxTest;
@@ -18,7 +22,11 @@ class SentValuesTest {
     @OutboxTest(
             beans = ValueShop.class,
             exclude = JacksonPayloads.class,
-            config = {SentValuesContract.KEYS, "outbox.channels=shop"})
+            config = {
+                SentValuesContract.KEYS,
+                "outbox.channels=shop",
+                "outbox.payload.accepted-classes=org.eeoutbox.it.classes.ValueShop.Dated"
+            })
     class WithJsonb extends SentValuesContract {
         @Test
         void payloadsGainNoNulls() {
@@ -33,5 +41,20 @@ class SentValuesTest {
     @OutboxTest(
             beans = ValueShop.class,
             config = {SentValuesContract.KEYS, "outbox.channels=shop"})
-    class WithJackson extends SentValuesContract {}
+    class WithJackson extends SentValuesContract {
+        @Test
+        void aMonthThatDoesNotExistIsKept() {
+            assertKept(() -> receive("dated", "{'days':['30.04.2027','04.31.2027']}"), "its 'days'");
+        }
+
+        @Test
+        void whatALenientFormatReadsCorrectlyOrOnRequestArrives() {
+            receive("dated", "{'days':['1.5.2027',''],'clock':'01.05.2027 13h05','lenient':'31.04.2027'}");
+
+            Date may = Date.from(Instant.parse("2027-05-01T00:00:00Z"));
+            Date afternoon = Date.from(Instant.parse("2027-05-01T13:05:00Z"));
+            assertThat(ValueShop.RECEIVED)
+                    .containsExactly(new Dated(null, null, null, Arrays.asList(may, null), afternoon, may));
+        }
+    }
 }

@@ -1,17 +1,22 @@
 package org.eeoutbox.it.classes;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.OptBoolean;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import jakarta.json.bind.annotation.JsonbDateFormat;
 import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
@@ -59,6 +64,75 @@ public final class ValueShop {
 
     @ConsumedEvent(type = "viewed")
     public record View(String id, long amountCents, String note) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    @Outboxed(aggregate = "order", type = "counted", channel = "shop")
+    public record CountedBefore(@AggregateId String id, Integer count) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    @Outboxed(aggregate = "order", type = "viewed", channel = "shop")
+    public record Viewed(@AggregateId String id, Long amountCents) {}
+
+    public record Contact(String phone) {}
+
+    /** Its consumer, {@link Customer}, was released first with a phone of its own. */
+    @Outboxed(aggregate = "customer", type = "customer", channel = "shop")
+    public record CustomerBefore(@AggregateId String id, Contact employer, Contact data) {}
+
+    @Outboxed(aggregate = "customer", type = "customer", channel = "shop")
+    public record Prospect(@AggregateId String key, Contact data) {}
+
+    @Outboxed(aggregate = "customer", type = "customer", channel = "shop")
+    public record Visitor(@AggregateId String key) {}
+
+    @ConsumedEvent(type = "customer")
+    public record Customer(String id, String phone) {}
+
+    @ConsumedEvent(type = "pinged")
+    public record Ping() {}
+
+    @ConsumedEvent(type = "wrapped")
+    public record Wrapped(String id, Contact gift, Boolean active, Boolean isPaid, Contact bonus, Boolean isBonus) {}
+
+    @ConsumedEvent(type = "dated")
+    public record Dated(
+            @JsonbDateFormat("dd.MM.yyyy") @JsonFormat(pattern = "dd.MM.yyyy")
+            LocalDate day,
+
+            @JsonbDateFormat("dd.MM.yyyy HH:mm") @JsonFormat(pattern = "dd.MM.yyyy HH:mm")
+            Date time,
+
+            @JsonbDateFormat(value = "d MMMM uuuu", locale = "de") @JsonFormat(pattern = "d MMMM uuuu", locale = "de")
+            LocalDate named,
+
+            @JsonFormat(pattern = "dd.MM.yyyy") List<Date> days,
+            @JsonFormat(pattern = "dd.MM.yyyy hh'h'mm") Date clock,
+
+            @JsonFormat(pattern = "dd.MM.yyyy", lenient = OptBoolean.TRUE)
+            Date lenient) {}
+
+    @Outboxed(aggregate = "order", type = "tagged", channel = "shop")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public static class Tagged {
+        @AggregateId
+        public String id = "1";
+
+        private List<String> tags = List.of();
+
+        static Tagged withNull() {
+            Tagged event = new Tagged();
+            event.tags = null;
+            return event;
+        }
+
+        public List<String> getTags() {
+            return tags;
+        }
+
+        public void setTags(List<String> given) {
+            tags = List.copyOf(given);
+        }
+    }
 
     @ConsumedEvent(type = "refunded")
     public record Refund(String id, long cents) {
@@ -194,6 +268,36 @@ public final class ValueShop {
 
         @Incoming("shop")
         public void on(Shipped event) {
+            RECEIVED.add(event);
+        }
+
+        @Incoming("shop")
+        public void on(Customer event) {
+            RECEIVED.add(event);
+        }
+
+        @Incoming("shop")
+        public void on(Ping event) {
+            RECEIVED.add(event);
+        }
+
+        @Incoming("shop")
+        public void on(Wrapped event) {
+            RECEIVED.add(event);
+        }
+
+        @Incoming("shop")
+        public void on(Dated event) {
+            RECEIVED.add(event);
+        }
+
+        @Incoming("shop")
+        public void on(Tagged event) {
+            RECEIVED.add(event);
+        }
+
+        @Incoming("shop")
+        public void onTree(@ConsumedEvent(type = "tree") Map<String, Object> event) {
             RECEIVED.add(event);
         }
 
