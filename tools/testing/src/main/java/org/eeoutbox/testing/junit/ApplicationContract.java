@@ -23,6 +23,7 @@ import org.eeoutbox.OutboxPayloadException;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.InboxCounts;
 import org.eeoutbox.internal.host.ApplicationLoader;
+import org.eeoutbox.internal.payload.FieldsHeader;
 import org.eeoutbox.internal.reflect.Types;
 import org.eeoutbox.relay.consumer.ConsumerChannel;
 import org.eeoutbox.relay.consumer.ConsumerRegistry;
@@ -122,13 +123,16 @@ final class ApplicationContract {
                 .flatMap(type -> EventSelector.of(type, codec.config()).choices().stream())
                 .distinct()
                 .filter(choice -> isConcrete(classOf(choice)))
-                .flatMap(choice -> declarationOf(classOf(choice)).stream()
-                        .map(each -> new Published(
-                                each.channel(),
-                                each.aggregate(),
-                                each.aggregateId(),
-                                event(each.channel(), choice),
-                                encryption.of(each.channel(), classOf(choice), samplesOf(choice)))))
+                .flatMap(choice -> declarationOf(classOf(choice)).stream().map(each -> {
+                    Event event = event(each.channel(), choice);
+                    return new Published(
+                            each.channel(),
+                            each.aggregate(),
+                            each.idInPayload(classOf(choice), event.samples()),
+                            each.aggregateId(),
+                            event,
+                            encryption.of(each.channel(), classOf(choice), samplesOf(choice)));
+                }))
                 .toList();
     }
 
@@ -238,6 +242,8 @@ final class ApplicationContract {
     private static Envelope envelope(Reader reader, Event recorded, JsonValue payload) {
         return EventCodec.envelope(
                 EventCodec.foreign(reader.channel(), recorded.type())
+                        // With this header, a sample whose fields were all renamed is not mistaken for an envelope.
+                        .header(FieldsHeader.NAME, "{}")
                         .version(Math.max(1, recorded.version()))
                         .json(payload.toString())
                         .build(),

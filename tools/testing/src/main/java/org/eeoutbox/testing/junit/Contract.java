@@ -68,8 +68,19 @@ record Contract(
         }
     }
 
-    /** The aggregate's id is given as the name of the member that holds it. */
-    record Published(String channel, String aggregate, String aggregateId, Event event, Encryption encryption) {}
+    /**
+     * One published event type.
+     *
+     * @param aggregateId the id's name in the payload, or else that of its member
+     * @param idMember the name of the Java member that holds the id, which the file does not record
+     */
+    record Published(
+            String channel,
+            String aggregate,
+            String aggregateId,
+            String idMember,
+            Event event,
+            Encryption encryption) {}
 
     /**
      * How the events of a class are encrypted.

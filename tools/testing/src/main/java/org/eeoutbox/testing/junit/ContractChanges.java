@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eeoutbox.internal.payload.BeanShape;
 import org.eeoutbox.testing.junit.ApplicationContract.Reader;
 import org.eeoutbox.testing.junit.ApplicationContract.Reading;
 import org.eeoutbox.testing.junit.Contract.Consumer;
@@ -185,7 +186,10 @@ final class ContractChanges {
             return Optional.of("The aggregate of " + name + " was '" + before.aggregate() + "' and is now '"
                     + now.aggregate() + "'");
         }
-        return before.aggregateId().equals(now.aggregateId()) || isIdRenamed(before, now)
+        // Files of release 14 and earlier have the name of the Java member, and later ones that in the payload.
+        return before.aggregateId().equals(now.aggregateId())
+                        || before.aggregateId().equals(now.idMember())
+                        || isIdRenamed(before, now)
                 ? Optional.empty()
                 : Optional.of("The aggregate id of " + name + " has moved from '" + before.aggregateId() + "' to '"
                         + now.aggregateId() + "'");
@@ -194,6 +198,10 @@ final class ContractChanges {
     /** A new field has taken the place of the old one, and has its value in the samples. */
     private static boolean isIdRenamed(Published before, Published now) {
         List<JsonValue> ids = member(before.event(), before.aggregateId());
+        if (ids.isEmpty()) {
+            // The file has a Java name, such as copyId for copy_id.
+            return BeanShape.spelling(before.aggregateId()).equals(BeanShape.spelling(now.aggregateId()));
+        }
         return member(now.event(), before.aggregateId()).isEmpty()
                 && member(before.event(), now.aggregateId()).isEmpty()
                 && member(now.event(), now.aggregateId()).stream().anyMatch(ids::contains);
@@ -228,7 +236,8 @@ final class ContractChanges {
         return changes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("In " + versionOf(before) + ", " + String.join(", and ", changes)
-                        + ". Consumers would misread events. " + raiseVersion(before));
+                        + ". A consumer would stall on events, or misread them if it cannot detect the change. "
+                        + raiseVersion(before));
     }
 
     private void consumer(Consumer before) {

@@ -50,6 +50,7 @@ record ContractFile(Path path) {
                             text(each, "channel"),
                             text(each, "aggregate"),
                             text(each, "aggregateId"),
+                            text(each, "aggregateId"),
                             event(each, List.of()),
                             encryption(each)))
                     .toList();

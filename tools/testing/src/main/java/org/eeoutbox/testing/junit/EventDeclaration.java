@@ -1,5 +1,7 @@
 package org.eeoutbox.testing.junit;
 
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
 import java.lang.reflect.RecordComponent;
@@ -12,6 +14,7 @@ import org.eeoutbox.Outboxed;
 import org.eeoutbox.internal.reflect.EventClasses;
 import org.eeoutbox.spi.Channels;
 import org.eeoutbox.spi.MappedEvent;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Where the events of a class are published, according to its {@link Outboxed} or to the configuration.
@@ -52,6 +55,23 @@ record EventDeclaration(String channel, String aggregate, String aggregateId) {
                 .findFirst()
                 .orElse("");
         return new EventDeclaration(Channels.of(outboxed, config), outboxed.aggregate(), property(id));
+    }
+
+    /** The id's name in the samples, which an annotation keeps when the member is renamed. */
+    String idInPayload(Class<?> type, List<JsonValue> samples) {
+        return EventClasses.hierarchy(type).stream()
+                .flatMap(owner -> Stream.<Member>concat(
+                        Stream.of(owner.getDeclaredFields()), Stream.of(owner.getDeclaredMethods())))
+                .filter(member -> property(member.getName()).equals(aggregateId))
+                .flatMap(member -> Stream.of(((AnnotatedElement) member).getAnnotations()))
+                // By name, since Jackson is optional.
+                .filter(each -> each.annotationType().getSimpleName().matches("Jsonb?Property"))
+                .flatMap(each -> ReflectionSupport.findMethod(each.annotationType(), "value").stream()
+                        .map(value -> String.valueOf(ReflectionSupport.invokeMethod(value, each))))
+                .filter(name -> samples.stream()
+                        .anyMatch(sample -> sample instanceof JsonObject object && object.containsKey(name)))
+                .findFirst()
+                .orElse(aggregateId);
     }
 
     private static String property(String member) {

@@ -244,6 +244,57 @@ class ContractEvolutionTest {
         }
     }
 
+    public static final class RenamedInJava {
+        public record CopyId(String value) {}
+
+        @Outboxed(aggregate = "copy", type = "copy.lent", channel = "bills")
+        public record Lent(
+                @AggregateId @JsonbProperty("copyId") CopyId itemId, String reader) {}
+
+        @Outboxed(aggregate = "copy", type = "copy.lost", channel = "bills")
+        public record Lost(
+                @AggregateId @JsonbProperty("copy_id") String itemId) {}
+    }
+
+    @Nested
+    @OutboxTest(beans = RenamedInJava.class, config = BILLS)
+    class WithAnIdThatIsRenamedOnlyInJava {
+        private final Object[] samples = {
+            new RenamedInJava.Lent(new RenamedInJava.CopyId("7"), "ann"), new RenamedInJava.Lost("7")
+        };
+
+        @TempDir
+        Path folder;
+
+        private Path recorded(String lentId, String lostId) throws IOException {
+            return Files.writeString(folder.resolve("outbox-contract.json"), """
+                    {"groups": {}, "destinations": {}, "consumers": [], "published": [
+                        {"channel": "bills", "aggregate": "copy", "aggregateId": "%s", "type": "copy.lent", "version": 1,
+                         "samples": [{"copyId": {"value": "7"}, "reader": "ann"}]},
+                        {"channel": "bills", "aggregate": "copy", "aggregateId": "%s", "type": "copy.lost", "version": 1,
+                         "samples": [{"copy_id": "7"}]}]}
+                    """.formatted(lentId, lostId));
+        }
+
+        @Test
+        void passes(TestOutbox outbox) throws IOException {
+            outbox.assertContract(recorded("copyId", "copyId"), samples);
+        }
+
+        @Test
+        void passesWithAFileThatHasTheJavaNames(TestOutbox outbox) throws IOException {
+            outbox.assertContract(recorded("itemId", "itemId"), samples);
+        }
+
+        @Test
+        void failsIfTheIdWasAnotherMember(TestOutbox outbox) throws IOException {
+            Path file = recorded("reader", "key");
+
+            assertThatThrownBy(() -> outbox.assertContract(file, samples))
+                    .hasMessageContainingAll("has moved from 'reader' to", "has moved from 'key' to");
+        }
+    }
+
     /** A new version with a renamed id and constant, and a consumer's class that has become wider. */
     public static final class Upcast {
         public enum State {

@@ -194,7 +194,7 @@ class ContractTest {
             Object sample = new RenamedField.Placed("42", 4200);
             failure(outbox, sample).hasMessage("""
                     The application breaks its contract, %s:
-                    - In version 1 of 'order.placed', 'total' is gone and 'amount' is new. Consumers would misread events. \
+                    - In version 1 of 'order.placed', 'total' is gone and 'amount' is new. A consumer would stall on events, or misread them if it cannot detect the change. \
                     Undo the change, or raise the version to 2 and give the consumers an Upcaster from version 1.
                     If no stored or in-flight event is affected, run this test with -DupdateOutboxContract=incompatible to accept the change.""", file);
             assertThat(file).hasContent(RELEASED);
