@@ -118,39 +118,37 @@ public abstract class ShapeWalk {
     }
 
     private void visit(Event event, ValueShape shape, BeanProperty place) {
-        if (shape instanceof Scalar scalar) {
-            scalar(tokens.rest(event), scalar, place);
-        } else if (shape instanceof BeanShape bean && event == Event.START_OBJECT) {
-            visitBean(bean, place);
-        } else if (shape instanceof Elements list && event == Event.START_ARRAY) {
-            for (Event next = tokens.next(); next != Event.END_ARRAY; next = tokens.next()) {
-                visit(next, list.element(), place);
+        switch (shape) {
+            case Scalar scalar -> scalar(tokens.rest(event), scalar, place);
+            case BeanShape bean when event == Event.START_OBJECT -> visitBean(bean, place);
+            case Elements list
+            when event == Event.START_ARRAY -> {
+                for (Event next = tokens.next(); next != Event.END_ARRAY; next = tokens.next()) {
+                    visit(next, list.element(), place);
+                }
             }
-        } else if (shape instanceof Entries map && event == Event.START_OBJECT) {
-            for (Event key = tokens.next(); key != Event.END_OBJECT; key = tokens.next()) {
-                visit(key, map.key(), place);
-                visit(tokens.next(), map.value(), place);
+            case Entries map
+            when event == Event.START_OBJECT -> {
+                for (Event key = tokens.next(); key != Event.END_OBJECT; key = tokens.next()) {
+                    visit(key, map.key(), place);
+                    visit(tokens.next(), map.value(), place);
+                }
             }
-        } else if (shape instanceof Entries map && event == Event.START_ARRAY) {
-            visitEntries(map, place);
-        } else if (shape instanceof Choice choice && event == Event.START_OBJECT) {
-            visitChoice(choice, place);
-        } else {
-            tokens.skip(event);
-            if (event != Event.VALUE_NULL && !(shape instanceof ValueShape.Any)) {
-                misfit(typeOf(shape), place);
-            }
+            case Entries map when event == Event.START_ARRAY -> visitEntries(map, place);
+            case Choice choice when event == Event.START_OBJECT -> visitChoice(choice, place);
+            case BeanShape bean -> skipMisfit(event, bean.type(), place);
+            case Elements list -> skipMisfit(event, list.type(), place);
+            case Entries _ -> skipMisfit(event, Map.class, place);
+            case Choice choice -> skipMisfit(event, choice.type(), place);
+            case ValueShape.Any _ -> tokens.skip(event);
         }
     }
 
-    private static Class<?> typeOf(ValueShape container) {
-        if (container instanceof BeanShape bean) {
-            return bean.type();
+    private void skipMisfit(Event event, Class<?> expected, BeanProperty place) {
+        tokens.skip(event);
+        if (event != Event.VALUE_NULL) {
+            misfit(expected, place);
         }
-        if (container instanceof Choice choice) {
-            return choice.type();
-        }
-        return container instanceof Elements list ? list.type() : Map.class;
     }
 
     private void visitChoice(Choice choice, BeanProperty place) {
