@@ -73,7 +73,7 @@ class ReceiverIT {
     @Test
     @Tag("guard")
     void theApplicationsOwnTopicKeepsWhatIsPublishedBeforeItsReceiverConnects() {
-        Map<String, String> topic = Map.of("destination", queue + ".topic", "destination-type", "topic");
+        Map<String, String> topic = Map.of("destination", "topic", "destination-type", "topic");
         var outgoing = connector.getSubscriberBuilder(config("orders", topic));
         var incoming = connector.getPublisherBuilder(config("orders-loopback", topic));
         List<String> texts = IntStream.range(0, 20).mapToObj(Integer::toString).toList();
@@ -81,7 +81,7 @@ class ReceiverIT {
 
         publish(
                 outgoing,
-                texts.stream().map(text -> event(queue + ".topic", text, acked)).toList());
+                texts.stream().map(text -> event("topic", text, acked)).toList());
         await().atMost(Duration.ofMinutes(1)).until(() -> acked.size() == texts.size());
         connector.applicationStarted(new Startup());
         incoming.forEach(message -> received.add((ReceivedMessage) message)).run();
