@@ -113,7 +113,7 @@ class RefusedKeysTest {
     @CsvSource(delimiter = '|', textBlock = """
             # own file                                                                                       | refused with
             out.orders.connector=outbox-jms out.orders.queue=sales                                           | orders.destination'
-            in.orders.connector=outbox-kafka in.orders.destination=sales                                     | incoming.orders.topic'
+            in.orders.connector=outbox-kafka in.orders.destination=sales outbox.channels=                    | incoming.orders.topic'
             out.orders.connector=outbox-jms out.orders.queue=sales out.orders.destination=sales              |
             out.orders.connector=outbox-kafka out.orders.destination=sales out.orders.topic=sales            |
             out.orders.connector=outbox-kafka out.orders.destination=orders                                  |
