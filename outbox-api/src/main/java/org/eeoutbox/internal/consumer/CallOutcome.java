@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxMessageException;
@@ -33,6 +34,9 @@ public final class CallOutcome {
     private volatile boolean rolledBackEarly;
     private volatile @Nullable SharedTransaction shared;
     private volatile @Nullable ParentSpan span;
+
+    /** Confined to the call's thread. */
+    private BooleanSupplier turn = () -> true;
 
     /**
      * Creates the outcome of a call that has no timeout or other channel settings.
@@ -172,6 +176,26 @@ public final class CallOutcome {
      */
     public Optional<SharedTransaction> shared() {
         return Optional.ofNullable(shared);
+    }
+
+    /**
+     * Sets what the inbox has to wait for once it has stored the event's key.
+     *
+     * @param wait is asked once, and returns false if the call must roll back without reaching its method
+     */
+    public void setTurn(BooleanSupplier wait) {
+        turn = wait;
+    }
+
+    /**
+     * Waits until the channel's previous call has committed, if this one was prepared meanwhile.
+     *
+     * @return false if the call must roll back. That is no failure, and the event gets another call.
+     */
+    public boolean awaitTurn() {
+        boolean granted = turn.getAsBoolean();
+        turn = () -> granted;
+        return granted;
     }
 
     /**

@@ -197,4 +197,13 @@ public interface ConsumerSupport extends ReadChecks {
     default boolean canTenantConnect() {
         return true;
     }
+
+    /**
+     * Finds out whether the inbox's transactions have the level READ COMMITTED. The first call asks the database.
+     *
+     * @return false also while the level is unknown
+     */
+    default boolean isReadCommitted() {
+        return false;
+    }
 }

@@ -93,6 +93,15 @@ public record CurrentDelivery(
     }
 
     /**
+     * Lets the inbox wait between its check and a prepared call's method.
+     *
+     * @return as {@link CallOutcome#awaitTurn}; true for any other use of the inbox
+     */
+    public static boolean awaitTurn() {
+        return !isCheckingInbox() || CURRENT.get().outcome.awaitTurn();
+    }
+
+    /**
      * Returns the {@code aborted-transaction} setting of the channel whose consumer this thread is calling.
      *
      * @return the setting, also within any code that the consumer calls

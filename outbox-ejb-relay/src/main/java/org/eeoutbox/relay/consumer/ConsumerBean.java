@@ -1,8 +1,15 @@
 package org.eeoutbox.relay.consumer;
 
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.spi.CreationalContext;
+import jakarta.enterprise.inject.Stereotype;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.interceptor.InterceptorBinding;
+import jakarta.interceptor.Interceptors;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -14,6 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.eeoutbox.EventMetadata;
+import org.eeoutbox.Idempotent;
 import org.eeoutbox.OutboxConfigurationException;
 import org.eeoutbox.OutboxTransactionRequiredException;
 import org.eeoutbox.internal.consumer.CallOutcome;
@@ -23,6 +31,7 @@ import org.eeoutbox.internal.consumer.CurrentDelivery;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.consumer.LazyResults;
 import org.eeoutbox.internal.consumer.SharedTransaction;
+import org.eeoutbox.internal.consumer.TransactionWatched;
 import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.internal.log.Causes;
 import org.eeoutbox.internal.payload.NameMismatchException;
@@ -63,7 +72,12 @@ record ConsumerBean(
 
     /** The properties of a consumer method that every call needs, read once from its annotations. */
     record Traits(
-            String name, boolean idempotent, boolean acksManually, boolean hasFallback, boolean needsTransaction) {
+            String name,
+            boolean idempotent,
+            boolean acksManually,
+            boolean hasFallback,
+            boolean needsTransaction,
+            boolean beginsInInbox) {
 
         /**
          * Whether every successful call stores the event's key in the inbox. A {@code @Fallback} can succeed without
@@ -78,7 +92,8 @@ record ConsumerBean(
      * Binds a consumer method to its bean. An EJB, or a bean that hides its class with {@code @Typed}, is called
      * through one of its bean types that has the method.
      */
-    static ConsumerBean of(ConsumerMethod consumer, EventSelector selector, Bean<?> bean, boolean ejb) {
+    static ConsumerBean of(
+            ConsumerMethod consumer, EventSelector selector, Bean<?> bean, AnnotatedType<?> annotated, boolean ejb) {
         ConsumerSignature signature = consumer.signature();
         Optional<Map.Entry<Type, Method>> view = !ejb && bean.getTypes().contains(consumer.beanClass())
                 ? Optional.of(Map.entry(consumer.beanClass(), signature.method()))
@@ -94,13 +109,31 @@ record ConsumerBean(
                 consumer.idempotentName().isPresent(),
                 consumer.acksManually(),
                 signature.hasFaultTolerance("Fallback"),
-                consumer.needsTransaction());
+                consumer.needsTransaction(),
+                consumer.idempotentName().isPresent()
+                        && !ejb
+                        && bean.getScope() == ApplicationScoped.class
+                        && !hasOtherInterceptors(annotated, signature));
         Type type = view.map(Map.Entry::getKey).orElse(Object.class);
         if (ejb && bypassesEjbContainer(consumer, type, target)) {
             throw notIntercepted(consumer);
         }
         return new ConsumerBean(
                 consumer, selector, bean, type, target, traits, new AtomicBoolean(!ejb && traits.idempotent()));
+    }
+
+    /** Reads the annotations as extensions have left them. A stereotype may bring a binding. */
+    private static boolean hasOtherInterceptors(AnnotatedType<?> type, ConsumerSignature signature) {
+        Stream<Annotated> declarations = type.getMethods().stream()
+                .filter(each -> signature.declarations().contains(each.getJavaMember()))
+                .map(each -> each);
+        return Stream.concat(Stream.of(type), declarations)
+                .flatMap(each -> each.getAnnotations().stream())
+                .map(Annotation::annotationType)
+                .filter(each -> each != Idempotent.class && each != TransactionWatched.class)
+                .anyMatch(each -> each == Interceptors.class
+                        || each.isAnnotationPresent(InterceptorBinding.class)
+                        || each.isAnnotationPresent(Stereotype.class));
     }
 
     /**

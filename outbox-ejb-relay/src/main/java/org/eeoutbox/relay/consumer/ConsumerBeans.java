@@ -45,7 +45,7 @@ public final class ConsumerBeans {
                         throw method.problem(
                                 "cannot be taken over from Reactive Messaging. Typed consumers need a server whose CDI is Weld");
                     }
-                    add(ConsumerBean.of(method, selector, bean, ejb), of(plan.channel()));
+                    add(ConsumerBean.of(method, selector, bean, type, ejb), of(plan.channel()));
                 }
             });
         }

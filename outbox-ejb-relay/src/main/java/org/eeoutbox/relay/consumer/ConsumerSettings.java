@@ -122,6 +122,11 @@ public record ConsumerSettings(
         return concurrency.orElse(1);
     }
 
+    /** Whether the next call may be prepared while a method runs. Without spare threads or with retries in place, calls never overlap. */
+    public boolean preparesCalls() {
+        return eventsAtOnce() == 1 && readsAhead() && spareThreads > 0 && onFailure != OnFailure.RETRY;
+    }
+
     /** How many events a broker's channel processes at once. */
     public int eventsAtOnce() {
         return callsAtOnce() * batchSize;

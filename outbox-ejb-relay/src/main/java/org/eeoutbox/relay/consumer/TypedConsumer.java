@@ -88,6 +88,16 @@ public final class TypedConsumer {
         return channel.isView() || (!channel.isLocal() && !idempotent && onlyRetries);
     }
 
+    /** Whether none of the application's code precedes the inbox in a call, so that the call can wait there for its turn. */
+    public boolean canBePrepared() {
+        return methods.stream().allMatch(each -> each.traits().beginsInInbox());
+    }
+
+    /** Whether a transaction that has waited sees what was committed meanwhile. May block. */
+    public boolean seesLaterCommits() {
+        return inbox.isReadCommitted();
+    }
+
     List<ConsumerBean> methods() {
         return methods;
     }

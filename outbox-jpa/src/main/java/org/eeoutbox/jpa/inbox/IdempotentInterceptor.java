@@ -144,6 +144,10 @@ public class IdempotentInterceptor {
             ReceivedEvent event = identify(delivery, consumer);
             outcome.setIgnored(true);
             Inbox.Work<Exception> work = () -> {
+                if (!outcome.awaitTurn()) {
+                    // Only after an Inbox bean of the application. The outbox's own has already waited.
+                    throw new OutboxTransactionRequiredException("The prepared call has to be repeated.");
+                }
                 outcome.setIgnored(false);
                 try {
                     proceed(call, outcome);

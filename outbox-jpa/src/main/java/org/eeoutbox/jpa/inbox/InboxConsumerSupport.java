@@ -3,6 +3,7 @@ package org.eeoutbox.jpa.inbox;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import java.lang.reflect.Type;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +50,7 @@ public class InboxConsumerSupport implements ConsumerSupport {
     private final CurrentStore stores;
     private final JsonbPayloadReader reader = JsonbPayloadSerializer.reader();
     private final ClassLoader application = ApplicationLoader.of(InboxConsumerSupport.class);
+    private volatile Optional<Integer> isolationLevel = Optional.empty();
 
     @Inject
     InboxConsumerSupport(
@@ -206,5 +208,13 @@ public class InboxConsumerSupport implements ConsumerSupport {
     @Override
     public boolean canTenantConnect() {
         return inboxAfterRelease().canConnect();
+    }
+
+    @Override
+    public boolean isReadCommitted() {
+        if (isolationLevel.isEmpty()) {
+            isolationLevel = inboxAfterRelease().isolationLevel();
+        }
+        return isolationLevel.equals(Optional.of(Connection.TRANSACTION_READ_COMMITTED));
     }
 }

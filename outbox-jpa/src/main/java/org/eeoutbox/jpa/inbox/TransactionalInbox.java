@@ -7,6 +7,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.sql.Connection;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -177,6 +178,16 @@ public class TransactionalInbox implements Inbox {
         }
     }
 
+    /** The JDBC isolation level of its own transactions; empty if the database is unavailable. */
+    Optional<Integer> isolationLevel() {
+        try {
+            return ownTransaction.call(
+                    () -> TransactionSql.early(em).withConnection(Connection::getTransactionIsolation));
+        } catch (Exception e) { // Narayana throws a failed commit's RollbackException undeclared.
+            return Optional.empty();
+        }
+    }
+
     KeyScope scope(String consumer, String channel) {
         return scopes.of(consumer, channel);
     }
@@ -306,6 +317,10 @@ public class TransactionalInbox implements Inbox {
 
     private <E extends Exception> Outcome receiveAndCall(Delivery<E> delivery) throws E {
         Receipt receipt = receive(delivery);
+        if (!CurrentDelivery.awaitTurn()) {
+            registry.setRollbackOnly();
+            return Outcome.DUPLICATE; // As for one, the method is not called. The delivery engine knows the reason.
+        }
         hook.checkSession(delivery.consumer());
         Arrival arrival = receipt.arrival();
         report(delivery.event(), delivery.consumer(), arrival, delivery.batch());

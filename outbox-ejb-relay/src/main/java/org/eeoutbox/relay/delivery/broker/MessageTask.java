@@ -91,6 +91,11 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
     }
 
     @Override
+    public boolean mayStartAheadBeside(DeliveryJob.Task running) {
+        return running instanceof MessageTask;
+    }
+
+    @Override
     public int batchable(int most) {
         return 1;
     }
@@ -126,6 +131,7 @@ final class MessageTask implements BatchableTask, StoreGate.Task {
                 window.failed(slot);
                 return assignment.isRevoked() ? drop() : STAY;
             }
+            supervision.preparation().require(() -> !assignment.isRevoked() && !subscriber.isHalted());
             NextAction action = delivery.run(supervision.onlyWhile(() -> !assignment.isRevoked()));
             if (action.is(NextAction.Type.RELEASE)) {
                 return drop();

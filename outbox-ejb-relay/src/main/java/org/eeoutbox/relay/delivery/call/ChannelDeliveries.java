@@ -43,6 +43,7 @@ public final class ChannelDeliveries {
     private final List<CallObserver> observers;
     private final List<Recipient> recipients;
     private final OnFailure onFailure;
+    private final boolean preparesCalls;
     private final PauseCheck pauseCheck;
     private final CopiesForOthers copiesForOthers;
     private final LongSupplier clock;
@@ -73,6 +74,9 @@ public final class ChannelDeliveries {
         this.copiesForOthers = new CopiesForOthers(channel, limiter);
         ConsumerSettings settings = channel.settings();
         this.onFailure = settings.parks() && wakeRelay == null ? OnFailure.RETRY : settings.onFailure();
+        this.preparesCalls = settings.preparesCalls()
+                && !routes.hasTenants()
+                && channel.consumers().stream().allMatch(TypedConsumer::canBePrepared);
         List<Recipient> all = new ArrayList<>();
         for (TypedConsumer consumer : channel.consumers()) {
             ConsumerParking parking =
@@ -123,6 +127,11 @@ public final class ChannelDeliveries {
     /** The channel's consumers, in the order in which they are called. */
     public List<Recipient> recipients() {
         return recipients;
+    }
+
+    /** Whether the next event's call may be prepared while a method runs. */
+    boolean preparesCalls() {
+        return preparesCalls;
     }
 
     /** Whether all consumers wait for a paused one, whose events cannot be parked. */

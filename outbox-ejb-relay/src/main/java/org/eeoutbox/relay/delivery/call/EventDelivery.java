@@ -158,6 +158,13 @@ final class EventDelivery extends Delivery {
     }
 
     private TurnsResult callConsumers(Route route, CallSupervision supervision) {
+        LocalRow row = row();
+        // Once its claim has ended, only a query would show whether an operator has changed the row.
+        supervision
+                .preparation()
+                .require(() -> (row == null || row.isClaimed())
+                        && !channel.isPaused()
+                        && !channel.pauseCheck().isDue(this));
         for (Recipient consumer : channel.recipients()) {
             ConsumerProgress progress = progressOf(consumer.name());
             if (progress.awaitsTurn() && channel.pauseCheck().admits(this, consumer)) {
@@ -215,6 +222,7 @@ final class EventDelivery extends Delivery {
             Route route,
             CallSubject.Kind subject,
             CallSupervision supervision) {
+        progress.setAllowsNext(channel.preparesCalls() && isLastToCall(consumer, route));
         NextAction action =
                 consumer.call(progress, route, Recipient.subject(subject, route, null), Optional.empty(), supervision);
         if (action.is(NextAction.Type.ACK)) {
@@ -238,6 +246,20 @@ final class EventDelivery extends Delivery {
                     ? progress.withoutParking(failure)
                     : consumer.afterOwnFailure(progress, unstorable);
         }
+    }
+
+    /** Transactions begin in the order of their calls, so the next event's waits for this event's last consumer. */
+    private boolean isLastToCall(Recipient consumer, Route route) {
+        for (Recipient later : channel.recipients().reversed()) {
+            if (later.equals(consumer)) {
+                break;
+            }
+            if (progressOf(later.name()).awaitsTurn()
+                    && later.methodFor(route.event().metadata()).isPresent()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Postpones or parks an event whose aggregate has parked events that must come first. Null if there are none. */

@@ -31,7 +31,7 @@ import org.eeoutbox.relay.delivery.rules.ConsumerProgress;
 import org.eeoutbox.relay.delivery.rules.NextAction;
 import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.delivery.schedule.CallTimeoutException;
-import org.eeoutbox.relay.engine.FailureText;
+import org.eeoutbox.relay.delivery.schedule.Preparation;
 import org.eeoutbox.spi.Tenants;
 import org.jspecify.annotations.Nullable;
 
@@ -184,13 +184,15 @@ public final class Recipient {
         if (lateFailure.isPresent()) {
             return lateFailure.get();
         }
-        Optional<CallVerdict> refusal = tryEnter(turn, attempt, supervision);
+        Optional<CallVerdict> refusal = supervision.preparation().isAhead()
+                ? tryEnterAhead(turn, selection, supervision.preparation())
+                : tryEnter(turn, attempt, supervision);
         if (refusal.isPresent()) {
             return refusal.get();
         }
         try {
             CallVerdict verdict = callUnderCrashGuard(
-                    selection, progress, () -> callMethods(selection, route, turn, supervision, attempt));
+                    selection, progress, () -> callMethods(selection, route, turn, progress, supervision, attempt));
             return completeVerdict(verdict, turn, progress, route, attempt);
         } finally {
             turn.leave();
@@ -226,6 +228,22 @@ public final class Recipient {
         return waits && classifier.isStopping() ? Optional.of(CallVerdict.ABANDONED) : refusal;
     }
 
+    /** The same for a call that is to be prepared while another one runs. */
+    private Optional<CallVerdict> tryEnterAhead(
+            ConsumerTurn turn, TypedConsumer.Selection selection, Preparation preparation) {
+        Call call = selection.calls().getFirst();
+        boolean traced = classifier.crashes().records(call.channel(), call.consumer(), call.event());
+        if (!traced && mayCallNow() && consumer.seesLaterCommits() && turn.enterAhead()) {
+            return Optional.empty();
+        }
+        preparation.decline();
+        return Optional.of(CallVerdict.NotCalled.DEFERRED);
+    }
+
+    private boolean mayCallNow() {
+        return !paused && !classifier.crashes().isSuspectRunning();
+    }
+
     private boolean waitsForCrashSuspect() {
         return !isPausedOrStopping() && classifier.crashes().isSuspectRunning();
     }
@@ -239,18 +257,16 @@ public final class Recipient {
             TypedConsumer.Selection selection, ConsumerProgress progress, Supplier<CallVerdict> calls) {
         CrashGuard crashes = classifier.crashes();
         boolean quarantines = parking != null || consumer.channel().isLocal();
-        Supplier<CallVerdict> work = () -> {
-            progress.calling(); // Recorded first, since the event may be parked while the call is running.
-            return calls.get();
-        };
         // Every node calls a view with the same events, and would mistake the other nodes' running calls for crashes.
         Optional<CallVerdict> verdict = consumer.mayBeView()
-                ? crashes.unrecorded(this::isPausedOrStopping, work)
-                : crashes.run(selection.calls().get(0), quarantines, this::isPausedOrStopping, work);
+                ? crashes.unrecorded(this::isPausedOrStopping, calls)
+                : crashes.run(selection.calls().get(0), quarantines, this::isPausedOrStopping, calls);
         if (verdict.isEmpty()) {
             return classifier.isStopping() ? CallVerdict.ABANDONED : CallVerdict.NotCalled.HELD_BACK;
         }
-        progress.calling(); // An event that the guard fails had its calls before the restart.
+        if (verdict.get() != CallVerdict.NotCalled.DEFERRED) {
+            progress.calling(); // An event that the guard fails had its calls before the restart.
+        }
         return verdict.get();
     }
 
@@ -283,8 +299,12 @@ public final class Recipient {
             TypedConsumer.Selection selection,
             Route route,
             ConsumerTurn turn,
+            ConsumerProgress progress,
             CallSupervision supervision,
             Attempt attempt) {
+        if (!turn.isAhead()) {
+            progress.calling(); // Recorded first, since the event may be parked while the call is running.
+        }
         Failure first = null;
         for (int i = 0; i < selection.calls().size(); i++) {
             Call call = selection.calls().get(i);
@@ -312,7 +332,15 @@ public final class Recipient {
                 if (late.isPresent()) {
                     return supervision.end() ? late.get() : CallVerdict.ABANDONED;
                 }
-                thrown = observed(call, route.scope(), turn);
+                boolean last = i == selection.calls().size() - 1;
+                ObservedCall observed = start(call, turn, progress, supervision.preparation(), last);
+                thrown = call.run(route.scope());
+                // A call that has failed before the inbox waits here.
+                if (!call.outcome().awaitTurn()) {
+                    supervision.preparation().putBack();
+                    return supervision.end() ? CallVerdict.NotCalled.DEFERRED : CallVerdict.ABANDONED;
+                }
+                observed.end(thrown, turn);
                 if (!end(call, thrown.orElse(null), turn, supervision)) {
                     return CallVerdict.ABANDONED;
                 }
@@ -327,6 +355,30 @@ public final class Recipient {
         }
         turn.succeeded();
         return CallVerdict.DONE;
+    }
+
+    /** Starts to observe a call, which for a prepared one has to wait until the inbox has got it its turn. */
+    private ObservedCall start(
+            Call call, ConsumerTurn turn, ConsumerProgress progress, Preparation preparation, boolean last) {
+        ObservedCall observed = new ObservedCall(call, observers, isolation::now);
+        boolean prepared = turn.isAhead();
+        if (!prepared) {
+            observed.start();
+        }
+        call.outcome().setTurn(() -> {
+            if (prepared) {
+                if (!preparation.awaitTurn() || !mayCallNow() || !turn.enterAfterWait()) {
+                    return false;
+                }
+                progress.calling();
+                observed.start();
+            }
+            if (last && progress.allowsNext()) {
+                preparation.allowNext();
+            }
+            return true;
+        });
+        return observed;
     }
 
     /**
@@ -357,21 +409,11 @@ public final class Recipient {
 
     /** Makes one call, notifies the observers before and after it, and returns what it has thrown. */
     public Optional<Throwable> observed(Call call, TenantScope tenant, ConsumerTurn turn) {
-        CallObserver.Ending ending = observers.started(call);
-        long start = isolation.now();
+        ObservedCall observed = new ObservedCall(call, observers, isolation::now);
+        observed.start();
         Optional<Throwable> thrown = call.run(tenant);
-        long nanos = isolation.now() - start;
-        turn.called(nanos, call.outcome().isIgnored());
-        thrown.ifPresent(failure -> ConsumerObservers.quietly(() -> explain(call, failure, nanos)));
-        ending.ended(thrown.orElse(null));
+        observed.end(thrown, turn);
         return thrown;
-    }
-
-    private void explain(Call call, Throwable failure, long nanos) {
-        if (FailureText.hintOf(failure).isEmpty()) {
-            SlowFailure.describe(call, failure, Duration.ofNanos(nanos), consumer)
-                    .ifPresent(hint -> failure.addSuppressed(new FailureText.Hint(hint)));
-        }
     }
 
     private Failure failedBeforeCall(Envelope event, Throwable cause) {

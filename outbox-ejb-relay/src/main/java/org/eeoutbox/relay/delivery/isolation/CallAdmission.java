@@ -259,17 +259,44 @@ public final class CallAdmission {
         turn.probesDirectly |= !subject.isRetry() && turn.consumer.offer(subject);
         Answer answer = decide(turn);
         if (answer == Answer.BEGIN) {
-            turn.startedAt = clock.getAsLong();
-            if (subject.usesDefaultPool()) {
-                pool.add(turn);
-            }
-            running.add(turn);
+            add(turn);
             ConsumerState state = turn.state();
             if (subject.isRetry() && state == ConsumerState.OPEN) {
                 turn.consumer.touch(subject.tenant()).breaker.probe(subject.row(), turn.startedAt);
             }
         }
         return answer;
+    }
+
+    private void add(ConsumerTurn turn) {
+        turn.startedAt = clock.getAsLong();
+        if (turn.subject.usesDefaultPool()) {
+            pool.add(turn);
+        }
+        running.add(turn);
+    }
+
+    /** Rule 5 alone decides on a call that is only prepared. The others decide {@linkplain #enterAfterWait after its wait}. */
+    boolean enterAhead(ConsumerTurn turn) {
+        if (pool.roomBehindQuickCalls(/* keepWholeReserve= */ true) == Room.UNKNOWN) {
+            pool.count();
+        }
+        synchronized (this) {
+            boolean admitted = !turn.state().parksEvents()
+                    && pool.roomBehindQuickCalls(/* keepWholeReserve= */ true) == Room.ENOUGH;
+            if (admitted) {
+                add(turn);
+            }
+            return admitted;
+        }
+    }
+
+    synchronized boolean enterAfterWait(ConsumerTurn turn) {
+        running.remove(turn);
+        boolean admitted = decide(turn) == Answer.BEGIN;
+        turn.startedAt = clock.getAsLong();
+        running.add(turn);
+        return admitted;
     }
 
     /** Records a successful call, which ends the back-off (rule 2). A quick one also shows that the consumer's service works (rule 5). */

@@ -48,6 +48,7 @@ public final class ConsumerTurn implements CallTerms {
 
     private volatile boolean hangsAlone;
 
+    private boolean ahead;
     private boolean called;
     private boolean reachedMethod;
     private long nanos;
@@ -118,6 +119,23 @@ public final class ConsumerTurn implements CallTerms {
                         TenantException.unavailable(reason, null, Duration.ZERO)));
             }
         };
+    }
+
+    /** Asks to prepare a call while another one runs. If that is allowed, {@link #leave} must follow. May block. */
+    public boolean enterAhead() {
+        ahead = admission.enterAhead(this);
+        return ahead;
+    }
+
+    /** Whether the turn has been admitted only for preparing its first call. */
+    public boolean isAhead() {
+        return ahead;
+    }
+
+    /** Whether the prepared call may go on, now that the one before it has ended. Does not block. */
+    public boolean enterAfterWait() {
+        ahead = !admission.enterAfterWait(this);
+        return !ahead;
     }
 
     /** Whether a deferred turn no longer has to wait in memory. */

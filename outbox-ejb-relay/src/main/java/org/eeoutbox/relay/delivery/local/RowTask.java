@@ -51,6 +51,18 @@ final class RowTask implements BatchableTask, StoreGate.Task {
         return link.row.isRetry();
     }
 
+    /** Each row has a lane of its own, and an aggregate's unordered or scheduled events can be submitted together. */
+    @Override
+    public boolean mayStartAheadBeside(DeliveryJob.Task running) {
+        return batchable(1) > 0
+                && running instanceof RowTask other
+                && !aggregateId().equals(other.aggregateId());
+    }
+
+    private String aggregateId() {
+        return link.row.event().message().aggregateId();
+    }
+
     @Override
     public boolean hasSucceeded() {
         return succeeded;

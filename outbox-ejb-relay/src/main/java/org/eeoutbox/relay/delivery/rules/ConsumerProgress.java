@@ -33,6 +33,7 @@ public final class ConsumerProgress {
     private volatile CallVerdict.@Nullable Failure lastFailure;
     private volatile @Nullable Timeout timeout;
     private volatile boolean takenElsewhere;
+    private volatile boolean allowsNext;
 
     /** {@code used} is the number of attempts that the event's row has stored, and 0 for a broker's message. */
     public ConsumerProgress(String consumer, Rules rules, int used, LongSupplier nanoClock) {
@@ -186,5 +187,14 @@ public final class ConsumerProgress {
 
     public boolean isTakenElsewhere() {
         return takenElsewhere;
+    }
+
+    public void setAllowsNext(boolean allowsNext) {
+        this.allowsNext = allowsNext;
+    }
+
+    /** Whether the channel's next event may be prepared once this consumer's last method has begun. */
+    public boolean allowsNext() {
+        return allowsNext;
     }
 }

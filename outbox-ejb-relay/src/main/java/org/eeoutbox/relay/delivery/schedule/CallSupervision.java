@@ -54,6 +54,11 @@ public interface CallSupervision {
      */
     default void parked(String consumer, BooleanSupplier copyIsUnchanged) {}
 
+    /** Lets the run wait for its turn, and the next one start early. */
+    default Preparation preparation() {
+        return Preparation.NONE;
+    }
+
     /** Stops timing a call. Returns false if the run was abandoned or cancelled meanwhile, in which case it must change nothing more. */
     boolean end();
 
@@ -74,6 +79,11 @@ public interface CallSupervision {
             @Override
             public void parked(String consumer, BooleanSupplier copyIsUnchanged) {
                 supervision.parked(consumer, copyIsUnchanged);
+            }
+
+            @Override
+            public Preparation preparation() {
+                return supervision.preparation();
             }
 
             @Override

@@ -18,7 +18,7 @@ import org.eeoutbox.relay.engine.WorkerThreads;
 
 /**
  * The threads of a {@link Scheduler}: {@code concurrency} of them, a spare one for each slow call, and a dedicated one for each
- * call of a consumer that is expected to be slow. Guarded by the scheduler's lock.
+ * call of a consumer that is expected to be slow. One more may prepare the next call. Guarded by the scheduler's lock.
  */
 public final class CallThreads {
 
@@ -48,6 +48,9 @@ public final class CallThreads {
 
     private volatile int usable;
 
+    /** 1 once the channel has begun to prepare calls. */
+    private int preparing;
+
     /**
      * Must be called on a thread of the application, whose context the consumers' calls get.
      *
@@ -57,7 +60,7 @@ public final class CallThreads {
         this.concurrency = concurrency;
         this.spare = spare;
         this.factory = factory.retrying();
-        for (int i = 0; i < shared() + mostDedicated; i++) {
+        for (int i = 0; i < shared() + mostDedicated + 1; i++) {
             Executor context = factory.parts();
             // A call has a span of its own. This covers the statements around it, such as those that park its event.
             contexts.add(work -> context.execute(() -> ParentSpan.unsampled().run(work::run)));
@@ -95,13 +98,21 @@ public final class CallThreads {
         usable = wanted() - replaced;
     }
 
+    /** Returns whether {@link #fill} has yet to start it. */
+    boolean addThreadForPreparing() {
+        preparing = 1;
+        return threads.size() <= wanted();
+    }
+
     boolean areAllSlow() {
         return replaced - dedicated >= shared();
     }
 
     /** For how long an idle thread still waits for a job. */
     long keepAliveNanos() {
-        return threads.size() > wanted() ? replacedChangedAt + KEEP_ALIVE_NANOS - System.nanoTime() : Long.MAX_VALUE;
+        return threads.size() > wanted() + preparing
+                ? replacedChangedAt + KEEP_ALIVE_NANOS - System.nanoTime()
+                : Long.MAX_VALUE;
     }
 
     List<Thread> all() {
@@ -116,7 +127,7 @@ public final class CallThreads {
     /** Starts the missing threads, and returns whether all that are wanted exist. */
     boolean fill(Consumer<Executor> work, Consumer<Throwable> onFailure) {
         usable = wanted() - replaced;
-        while (threads.size() < wanted() && !contexts.isEmpty()) {
+        while (threads.size() < wanted() + preparing && !contexts.isEmpty()) {
             Executor context = contexts.remove();
             try {
                 threads.add(start(() -> work.accept(context)));

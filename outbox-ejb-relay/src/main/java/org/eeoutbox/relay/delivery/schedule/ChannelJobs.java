@@ -20,6 +20,9 @@ final class ChannelJobs {
     /** Wakes the supervisor. */
     final Condition supervisor = lock.newCondition();
 
+    /** Wakes the run that is ahead. */
+    final Condition turn = lock.newCondition();
+
     final Lanes lanes = new Lanes(job -> {
         job.source.ready(job);
         work.signal();
@@ -43,6 +46,16 @@ final class ChannelJobs {
 
     long now() {
         return clock.getAsLong();
+    }
+
+    /** Gives the channel's turn to the run that is ahead, if there is one. */
+    void passTurn() {
+        for (JobRun run : runs) {
+            if (run.ahead) {
+                run.takeTurn(now());
+                turn.signal();
+            }
+        }
     }
 
     <T> T read(Supplier<T> query) {

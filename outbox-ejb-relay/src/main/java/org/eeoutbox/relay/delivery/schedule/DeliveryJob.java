@@ -35,6 +35,11 @@ public final class DeliveryJob {
             return 0;
         }
 
+        /** Whether the task may be {@linkplain Preparation prepared} while another one, of another lane, runs. */
+        default boolean mayStartAheadBeside(Task running) {
+            return false;
+        }
+
         /** Only jobs with equal keys share a batch. */
         default @Nullable String batchKey() {
             return null;
@@ -78,6 +83,9 @@ public final class DeliveryJob {
 
     /** Whether the job has been run, singly or in a batch. */
     boolean tried;
+
+    /** Null unless the job was submitted beyond its source's capacity. */
+    LookAhead.@Nullable Queued queued;
 
     /** The condition that ends the job's wait for its consumer; null unless the job is deferred. */
     @Nullable

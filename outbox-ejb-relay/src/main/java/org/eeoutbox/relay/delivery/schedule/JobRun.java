@@ -43,6 +43,15 @@ final class JobRun {
     /** Whether the run's thread is dedicated to its consumer, so that replacing it uses none of the channel's spare threads. */
     boolean onDedicatedThread;
 
+    /** Whether another run still has the channel's turn. This one is not timed until then. */
+    volatile boolean ahead;
+
+    /** Whether the run's last method has begun, so that the next job may start ahead. */
+    boolean allowsNext;
+
+    /** Whether the run has given up a preparation, so that its job is the next to run again. */
+    boolean putBack;
+
     /** The condition for which the job waits after this run, if any; see {@link CallSupervision#defer}. */
     @Nullable
     BooleanSupplier deferredUntil;
@@ -50,7 +59,7 @@ final class JobRun {
     private @Nullable Call call;
     private CallTerms terms = CallTerms.ORDINARY;
 
-    private final long takenAt;
+    private long takenAt;
     private int calls;
     private long startedAt;
     private long reportedMinute;
@@ -104,7 +113,7 @@ final class JobRun {
 
     /** Reports the run's duration to its source's {@link LookAhead}. */
     void reportToLookAhead(DeliveryJob.Next next, long now) {
-        job.source.lookAhead.ran(group == null && !replaced && next.finish() != null, now - takenAt, now);
+        job.source.lookAhead.ran(group == null && !replaced && next.finish() != null, allowsNext, now - takenAt, now);
     }
 
     /** Reports the run's duration to the {@link RetryShare}s of the channel's sources. */
@@ -121,6 +130,12 @@ final class JobRun {
                 source.retries.firstAttemptEnded(now - takenAt);
             }
         }
+    }
+
+    void takeTurn(long now) {
+        ahead = false;
+        takenAt = now;
+        startedAt = now;
     }
 
     void begin(Call begun, CallTerms ofCall, long now) {
@@ -160,7 +175,7 @@ final class JobRun {
     }
 
     boolean mustMoveToDedicatedThread(long now) {
-        return call != null && terms.needsDedicatedThread(now - startedAt) && !onDedicatedThread;
+        return call != null && !ahead && terms.needsDedicatedThread(now - startedAt) && !onDedicatedThread;
     }
 
     /** Whether the job should now go on without its hanging call, on another thread. */
@@ -173,7 +188,7 @@ final class JobRun {
      * block too.
      */
     boolean exceeds(Duration limit, long now) {
-        return now - startedAt >= limit.toNanos();
+        return !ahead && now - startedAt >= limit.toNanos();
     }
 
     /** True once in each minute of a call, so that the log counts calls and not the watchdog's rounds. */

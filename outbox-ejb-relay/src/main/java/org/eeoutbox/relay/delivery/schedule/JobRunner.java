@@ -9,6 +9,7 @@ final class JobRunner implements Runnable, CallSupervision {
     private final ChannelJobs jobs;
     private final Watchdog watchdog;
     private final JobRun run;
+    private final Preparation preparation;
 
     /** What follows the run. If the task throws, through a defect or a lack of memory, the job is tried again soon. */
     private DeliveryJob.Next next = DeliveryJob.Next.AGAIN_SOON;
@@ -17,6 +18,7 @@ final class JobRunner implements Runnable, CallSupervision {
         this.jobs = jobs;
         this.watchdog = watchdog;
         this.run = run;
+        this.preparation = new RunPreparation(jobs, run);
     }
 
     @Override
@@ -31,6 +33,11 @@ final class JobRunner implements Runnable, CallSupervision {
     @Override
     public Admission begin(Call call, CallTerms terms) {
         return jobs.read(() -> watchdog.begin(run, call, terms, jobs.now()));
+    }
+
+    @Override
+    public Preparation preparation() {
+        return preparation;
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -26,7 +27,7 @@ final class Lanes {
     private static final Comparator<DeliveryJob> BY_DUE_TIME = (one, other) -> Long.signum(one.dueAt - other.dueAt);
 
     private final Map<Object, Queue<DeliveryJob>> lanes = new HashMap<>();
-    private final Queue<DeliveryJob> ready = new ArrayDeque<>();
+    private final Deque<DeliveryJob> ready = new ArrayDeque<>();
     private final Queue<DeliveryJob> readyRetries = new ArrayDeque<>();
     private final Queue<DeliveryJob> delayed = new PriorityQueue<>(BY_DUE_TIME);
     private final List<DeliveryJob> heldBack = new ArrayList<>();
@@ -52,6 +53,18 @@ final class Lanes {
     DeliveryJob poll() {
         DeliveryJob retry = pollFirst(readyRetries, job -> job.source.retries.isRetryNext());
         return retry != null ? retry : (ready.isEmpty() ? readyRetries : ready).poll();
+    }
+
+    /** Removes and returns the next job, if it matches and no retry could come first. */
+    @Nullable
+    DeliveryJob pollIf(Predicate<DeliveryJob> which) {
+        return readyRetries.isEmpty() && !ready.isEmpty() && which.test(ready.element()) ? ready.poll() : null;
+    }
+
+    /** Makes a first attempt the next one again. */
+    void putBack(DeliveryJob job) {
+        ready.addFirst(job);
+        onReady.accept(job);
     }
 
     boolean hasReadyRetry(JobSource source) {

@@ -138,10 +138,11 @@ public final class Scheduler {
         try {
             while (!jobs.stopped && jobs.threads.keepAliveNanos() > 0) {
                 int idle = jobs.threads.wanted() - jobs.runs.size() - 1;
-                DeliveryJob job = idle < 0 ? null : nextJob();
+                DeliveryJob job = idle < 0 ? jobToPrepare() : nextJob();
                 if (job != null) {
                     JobRun run = new JobRun(
                             job, JobGroup.gather(job, jobs.lanes, batcher, idle), Thread.currentThread(), jobs.now());
+                    run.ahead = idle < 0;
                     job.tried = true;
                     if (job.task.isRetry()) {
                         job.source.retries.retryBegan();
@@ -178,6 +179,18 @@ public final class Scheduler {
         return job;
     }
 
+    /** The next job, if it may start ahead, beside the channel's only run. */
+    private @Nullable DeliveryJob jobToPrepare() {
+        JobRun only = jobs.runs.size() == 1 ? jobs.runs.iterator().next() : null;
+        if (only == null || !only.allowsNext || only.replaced) {
+            return null;
+        }
+        return jobs.lanes.pollIf(job -> !job.tried
+                && job.source.lookAhead.prepares(jobs.now())
+                && job.task.mayStartAheadBeside(only.job.task)
+                && gate.mayStart(job.task, job.source));
+    }
+
     /** Each run has a container context of its own, because Open Liberty keeps connections until that ends. */
     private void execute(JobRun run, Executor context) {
         JobRunner runner = new JobRunner(jobs, watchdog, run);
@@ -206,9 +219,12 @@ public final class Scheduler {
 
     private void release(JobRun run, DeliveryJob.Next next) {
         jobs.runs.remove(run);
-        run.reportTo(batcher, jobs.now());
-        run.reportToShares(jobs.sources, jobs.now());
-        run.reportToLookAhead(next, jobs.now());
+        jobs.passTurn();
+        if (!run.putBack) {
+            run.reportTo(batcher, jobs.now());
+            run.reportToShares(jobs.sources, jobs.now());
+            run.reportToLookAhead(next, jobs.now());
+        }
         endDeferrals();
         gate.ended(run.job.task, run.replaced);
         if (run.onDedicatedThread) {
@@ -234,6 +250,10 @@ public final class Scheduler {
             laneFree.thenRun(() -> jobs.locked(() -> jobs.lanes.finish(run.job)));
         } else if (next.finish() != null) {
             jobs.lanes.finish(run.job);
+        } else if (run.putBack) {
+            run.job.tried = false;
+            run.job.source.lookAhead.putBack(run.job);
+            jobs.lanes.putBack(run.job);
         } else if (run.deferredUntil != null) {
             run.job.source.defer(run.job, run.deferredUntil);
             jobs.lanes.delay(run.job, jobs.now() + MAX_DEFERRAL_NANOS);

@@ -124,6 +124,7 @@ final class Watchdog {
             run.replaced = true;
             jobs.threads.addReplaced(1);
             run.unload();
+            jobs.passTurn();
         }
         jobs.capacityGrew = true;
         jobs.supervisor.signal();

@@ -132,11 +132,11 @@ class LookAheadTest {
         long start = Duration.ofSeconds(1).toNanos();
         long limit = Duration.ofMillis(100).toNanos();
         for (int run = 0; run < LookAhead.STREAK; run++) {
-            lookAhead.ran(true, 1, start);
+            lookAhead.ran(true, false, 1, start);
         }
         DeliveryJob job = new DeliveryJob(source, "a", supervision -> DeliveryJob.Next.AGAIN_SOON);
         lookAhead.add(new LookAhead.Queued(job, () -> outcomes.add("withdrawn"), start));
-        lookAhead.ran(true, 1, start);
+        lookAhead.ran(true, false, 1, start);
 
         lookAhead.expire(start + limit - 1, overdue -> overdue.onWithdrawal().run());
         assertThat(outcomes).isEmpty();
