@@ -1,6 +1,7 @@
 package org.eeoutbox.jms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
 
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
@@ -10,7 +11,6 @@ import jakarta.jms.MessageEOFException;
 import jakarta.jms.ObjectMessage;
 import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
-import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -48,7 +48,7 @@ final class Bodies {
     }
 
     private static JsonValue object(MapMessage map) throws JMSException {
-        JsonObjectBuilder object = Json.createObjectBuilder();
+        JsonObjectBuilder object = jsonp().createObjectBuilder();
         Enumeration<?> names = map.getMapNames();
         for (Object name : Collections.list(names)) {
             object.add(name.toString(), json(map.getObject(name.toString())));
@@ -57,7 +57,7 @@ final class Bodies {
     }
 
     private static JsonValue array(StreamMessage stream) throws JMSException {
-        JsonArrayBuilder array = Json.createArrayBuilder();
+        JsonArrayBuilder array = jsonp().createArrayBuilder();
         try {
             while (true) {
                 array.add(json(stream.readObject()));
@@ -75,9 +75,9 @@ final class Bodies {
             return flag ? JsonValue.TRUE : JsonValue.FALSE;
         }
         if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
-            return Json.createValue(new BigDecimal(number.toString()));
+            return jsonp().createValue(new BigDecimal(number.toString()));
         }
-        return Json.createValue(
-                value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : value.toString());
+        return jsonp().createValue(
+                        value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : value.toString());
     }
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,9 +111,9 @@ abstract class ChangeCommand extends DatabaseCommand {
 
     final int report(Erasure erasure) {
         if (isJson()) {
-            JsonObjectBuilder rows = Json.createObjectBuilder();
+            JsonObjectBuilder rows = jsonp().createObjectBuilder();
             erasure.rows().forEach(rows::add);
-            out().println(Json.createObjectBuilder()
+            out().println(jsonp().createObjectBuilder()
                     .add("dryRun", dryRun)
                     .add("done", erasure.done())
                     .add("explanation", erasure.explanation())

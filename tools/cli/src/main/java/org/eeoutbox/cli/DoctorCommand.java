@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.sql.Connection;
@@ -95,14 +96,14 @@ final class DoctorCommand extends BaseCommand {
     }
 
     private static JsonObjectBuilder json(Map<String, List<Finding>> results) {
-        JsonArrayBuilder all = Json.createArrayBuilder();
-        results.forEach((check, findings) -> findings.forEach(finding -> all.add(Json.createObjectBuilder()
+        JsonArrayBuilder all = jsonp().createArrayBuilder();
+        results.forEach((check, findings) -> findings.forEach(finding -> all.add(jsonp().createObjectBuilder()
                 .add("check", check)
                 .add("severity", Names.of(finding.severity()))
                 .add("problem", finding.problem())
                 .add("fix", finding.fix()))));
-        return Json.createObjectBuilder()
-                .add("checks", Json.createArrayBuilder(results.keySet()))
+        return jsonp().createObjectBuilder()
+                .add("checks", jsonp().createArrayBuilder(results.keySet()))
                 .add("findings", all);
     }
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonValue;
 import java.io.PrintWriter;
@@ -21,18 +22,18 @@ record GapReport(List<ConsumerGap> gaps) {
     }
 
     JsonArrayBuilder json() {
-        JsonArrayBuilder all = Json.createArrayBuilder();
+        JsonArrayBuilder all = jsonp().createArrayBuilder();
         for (ConsumerGap gap : gaps) {
-            all.add(Json.createObjectBuilder()
+            all.add(jsonp().createObjectBuilder()
                     .add("channel", gap.channel())
                     .add("consumer", gap.consumer())
-                    .add("type", gap.type().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL))
+                    .add("type", gap.type().<JsonValue>map(jsonp()::createValue).orElse(JsonValue.NULL))
                     .add("from", gap.from().toString())
                     .add("until", gap.until().toString())
                     .add("explanation", gap.explanation())
                     .add(
                             "command",
-                            gap.command().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL)));
+                            gap.command().<JsonValue>map(jsonp()::createValue).orElse(JsonValue.NULL)));
         }
         return all;
     }

@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParserFactory;
 import jakarta.json.stream.JsonParsingException;
@@ -21,7 +22,7 @@ final class JsonFile {
 
     /** Parsson would stop after 15 million characters. The size of the file has been checked already. */
     private static final JsonParserFactory PARSERS =
-            Json.createParserFactory(Map.of(JsonConfig.MAX_PARSING_LIMIT, Integer.MAX_VALUE));
+            jsonp().createParserFactory(Map.of(JsonConfig.MAX_PARSING_LIMIT, Integer.MAX_VALUE));
 
     private JsonFile() {}
 

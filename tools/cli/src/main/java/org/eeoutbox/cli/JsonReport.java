@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -37,17 +38,17 @@ final class JsonReport implements Report {
 
     @Override
     public void page(String kind, Page<ListedEvent> page) {
-        JsonArrayBuilder events = Json.createArrayBuilder();
+        JsonArrayBuilder events = jsonp().createArrayBuilder();
         page.items().forEach(event -> events.add(listed(event)));
-        print(Json.createObjectBuilder()
+        print(jsonp().createObjectBuilder()
                 .add("events", events)
-                .add("next", page.next().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL)));
+                .add("next", page.next().<JsonValue>map(jsonp()::createValue).orElse(JsonValue.NULL)));
     }
 
     @Override
     public void details(Finder.Found found, Optional<EventContent> content, boolean whole) {
         EventDetails details = found.details();
-        JsonArrayBuilder copies = Json.createArrayBuilder();
+        JsonArrayBuilder copies = jsonp().createArrayBuilder();
         JsonValue own = JsonValue.NULL;
         for (ParkedEvent each : found.parked()) {
             if (each.event().id().equals(details.event().id())) {
@@ -68,10 +69,10 @@ final class JsonReport implements Report {
 
     @Override
     public void outcomes(List<Outcome> outcomes, boolean dryRun) {
-        JsonArrayBuilder results = Json.createArrayBuilder();
+        JsonArrayBuilder results = jsonp().createArrayBuilder();
         outcomes.forEach(outcome -> results.add(
-                Json.createObjectBuilder().add("done", outcome.done()).add("explanation", outcome.explanation())));
-        print(Json.createObjectBuilder().add("dryRun", dryRun).add("results", results));
+                jsonp().createObjectBuilder().add("done", outcome.done()).add("explanation", outcome.explanation())));
+        print(jsonp().createObjectBuilder().add("dryRun", dryRun).add("results", results));
     }
 
     @Override
@@ -90,19 +91,19 @@ final class JsonReport implements Report {
     public void discard(DiscardReport result, boolean dryRun) {
         print(counts(result.outcome(), result.affected(), dryRun)
                 .add("until", result.until().toString())
-                .add("notes", Json.createArrayBuilder(result.notes())));
+                .add("notes", jsonp().createArrayBuilder(result.notes())));
     }
 
     private static JsonObjectBuilder counts(BulkOutcome outcome, List<AffectedConsumers> affected, boolean dryRun) {
-        JsonObjectBuilder passedOver = Json.createObjectBuilder();
+        JsonObjectBuilder passedOver = jsonp().createObjectBuilder();
         outcome.passedOver().forEach(passedOver::add);
-        JsonArrayBuilder channels = Json.createArrayBuilder();
-        affected.forEach(each -> channels.add(Json.createObjectBuilder()
+        JsonArrayBuilder channels = jsonp().createArrayBuilder();
+        affected.forEach(each -> channels.add(jsonp().createObjectBuilder()
                 .add("channel", each.channel())
-                .add("consumers", Json.createArrayBuilder(each.consumers()))
+                .add("consumers", jsonp().createArrayBuilder(each.consumers()))
                 .add("complete", each.complete())
                 .add("explanation", each.explanation())));
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("dryRun", dryRun)
                 .add("matched", outcome.matched())
                 .add("done", outcome.done())
@@ -115,29 +116,31 @@ final class JsonReport implements Report {
                 .add("eventId", event.eventId())
                 .add(
                         "eventSequence",
-                        ViewJson.nullable(event.eventSequence().stream().boxed().findAny(), Json::createValue))
+                        ViewJson.nullable(event.eventSequence().stream().boxed().findAny(), jsonp()::createValue))
                 .add("consumer", ViewJson.text(event.consumer()));
     }
 
     static JsonObjectBuilder event(EventInfo event) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("id", event.id().toString())
                 .add("state", Names.of(event.state()))
                 .add("channel", event.aggregate().channel())
                 .add("aggregateType", event.aggregate().type())
                 .add("aggregateId", event.aggregate().id())
-                .add("tenant", event.tenant().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL))
+                .add(
+                        "tenant",
+                        event.tenant().<JsonValue>map(jsonp()::createValue).orElse(JsonValue.NULL))
                 .add("type", event.type())
                 .add("version", event.version())
                 .add(
                         "sequence",
                         event.sequence().isPresent()
-                                ? Json.createValue(event.sequence().getAsLong())
+                                ? jsonp().createValue(event.sequence().getAsLong())
                                 : JsonValue.NULL)
                 .add(
                         "payloadBytes",
                         event.payloadBytes().isPresent()
-                                ? Json.createValue(event.payloadBytes().getAsInt())
+                                ? jsonp().createValue(event.payloadBytes().getAsInt())
                                 : JsonValue.NULL)
                 .add("occurredAt", event.occurredAt().toString())
                 .add("since", event.since().toString())
@@ -146,28 +149,28 @@ final class JsonReport implements Report {
     }
 
     private static JsonObjectBuilder parked(ParkedEvent parked) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("event", event(parked.event()))
                 .add("channel", parked.channel())
                 .add("consumer", parked.consumer())
                 .add(
                         "originalId",
-                        parked.originalId().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL));
+                        parked.originalId().<JsonValue>map(jsonp()::createValue).orElse(JsonValue.NULL));
     }
 
     private static JsonValue waiting(EventInfo.Waiting waiting) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("reason", waiting.reason())
                 .add(
                         "until",
                         waiting.until()
-                                .<JsonValue>map(time -> Json.createValue(time.toString()))
+                                .<JsonValue>map(time -> jsonp().createValue(time.toString()))
                                 .orElse(JsonValue.NULL))
                 .build();
     }
 
     static JsonValue failure(EventInfo.Failure failure) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("attempts", failure.attempts())
                 .add("kind", failure.kind())
                 .add("error", failure.error())
@@ -175,7 +178,7 @@ final class JsonReport implements Report {
     }
 
     private static JsonValue block(EventDetails.Block block) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("held", block.held())
                 .add("eventId", block.eventId().toString())
                 .add("sequence", block.sequence())
@@ -188,18 +191,18 @@ final class JsonReport implements Report {
     private static JsonObjectBuilder content(EventContent content) {
         Optional<String> text = content.payload().flatMap(Utf8Text::of);
         JsonValue payload = text.isPresent()
-                ? Json.createValue(text.get())
+                ? jsonp().createValue(text.get())
                 : content.payload()
                         .<JsonValue>map(
-                                bytes -> Json.createValue(Base64.getEncoder().encodeToString(bytes)))
+                                bytes -> jsonp().createValue(Base64.getEncoder().encodeToString(bytes)))
                         .orElse(JsonValue.NULL);
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("contentType", content.contentType())
                 .add("encoding", text.isPresent() || content.payload().isEmpty() ? "text" : "base64")
                 .add("payload", payload)
                 .add(
                         "headers",
-                        content.headers().<JsonValue>map(Json::createValue).orElse(JsonValue.NULL));
+                        content.headers().<JsonValue>map(jsonp()::createValue).orElse(JsonValue.NULL));
     }
 
     void print(JsonObjectBuilder json) {

@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -29,9 +30,9 @@ final class NodesCommand extends BaseCommand {
         List<NodeSummary> nodes = StatusCommand.open(database.dataSource(environment(), false), checkedNames())
                 .nodes();
         if (isJson()) {
-            JsonArrayBuilder all = Json.createArrayBuilder();
+            JsonArrayBuilder all = jsonp().createArrayBuilder();
             nodes.forEach(node -> all.add(json(node)));
-            out().println(Json.createObjectBuilder().add("nodes", all).build());
+            out().println(jsonp().createObjectBuilder().add("nodes", all).build());
         } else if (nodes.isEmpty()) {
             out().println(
                             "No node reports here. Nodes report to the default store, if their database user may; 'outboxctl doctor' checks that.");
@@ -72,14 +73,15 @@ final class NodesCommand extends BaseCommand {
     }
 
     private static JsonObjectBuilder json(NodeSummary node) {
-        JsonArrayBuilder publishes = Json.createArrayBuilder();
+        JsonArrayBuilder publishes = jsonp().createArrayBuilder();
         for (NodeSummary.Publishes each : node.publishes()) {
-            publishes.add(
-                    Json.createObjectBuilder().add("channel", each.channel()).add("destination", each.destination()));
+            publishes.add(jsonp().createObjectBuilder()
+                    .add("channel", each.channel())
+                    .add("destination", each.destination()));
         }
-        JsonArrayBuilder consumes = Json.createArrayBuilder();
+        JsonArrayBuilder consumes = jsonp().createArrayBuilder();
         for (NodeSummary.Consumes each : node.consumes()) {
-            consumes.add(Json.createObjectBuilder()
+            consumes.add(jsonp().createObjectBuilder()
                     .add("channel", each.channel())
                     .add("consumer", each.consumer())
                     .add("reception", text(each.reception()))
@@ -87,9 +89,9 @@ final class NodesCommand extends BaseCommand {
                             "lagRecords",
                             each.lagRecords() == null
                                     ? JsonValue.NULL
-                                    : Json.createValue(each.lagRecords().longValue())));
+                                    : jsonp().createValue(each.lagRecords().longValue())));
         }
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("name", node.name())
                 .add("state", node.state())
                 .add("startedAt", text(node.startedAt()))
@@ -99,6 +101,6 @@ final class NodesCommand extends BaseCommand {
     }
 
     private static JsonValue text(@Nullable Object value) {
-        return value == null ? JsonValue.NULL : Json.createValue(value.toString());
+        return value == null ? JsonValue.NULL : jsonp().createValue(value.toString());
     }
 }

@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -58,7 +59,7 @@ final class SchemaMigrateCommand extends BaseCommand {
                     .toList();
             if (isJson()) {
                 out().println(status.json()
-                        .add("applied", Json.createArrayBuilder(applied))
+                        .add("applied", jsonp().createArrayBuilder(applied))
                         .build());
             } else {
                 applied.forEach(version -> out().println("Applied version " + version + "."));

@@ -1,8 +1,8 @@
 package org.eeoutbox.cli;
 
 import static java.util.Objects.requireNonNullElse;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
 
-import jakarta.json.Json;
 import java.util.List;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.schema.Scripts;
@@ -47,7 +47,7 @@ final class SchemaPrintCommand extends BaseCommand {
         String sql = roles ? roles(dialect, names) : tables(new Scripts(dialect, names));
         out().println(
                         isJson()
-                                ? Json.createObjectBuilder()
+                                ? jsonp().createObjectBuilder()
                                         .add("database", dialect.name())
                                         .add("sql", sql)
                                         .build()

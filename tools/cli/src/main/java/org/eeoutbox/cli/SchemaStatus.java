@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.sql.Connection;
@@ -44,11 +45,11 @@ record SchemaStatus(String database, int version, int latest, Optional<String> p
     }
 
     JsonObjectBuilder json() {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("database", database)
                 .add("version", version)
                 .add("latest", latest)
                 .add("upToDate", problem.isEmpty())
-                .add("problem", problem.<JsonValue>map(Json::createValue).orElse(JsonValue.NULL));
+                .add("problem", problem.<JsonValue>map(jsonp()::createValue).orElse(JsonValue.NULL));
     }
 }

@@ -1,8 +1,8 @@
 package org.eeoutbox.cli;
 
 import static java.util.Objects.requireNonNull;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
 
-import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -49,18 +49,18 @@ final class StatusCommand extends BaseCommand {
         List<ConsumerPause> pauses = inspection.pausedConsumers();
         GapReport gaps = new GapReport(inspection.consumerGaps());
         if (isJson()) {
-            JsonArrayBuilder channels = Json.createArrayBuilder();
+            JsonArrayBuilder channels = jsonp().createArrayBuilder();
             overview.rows()
                     .forEach(row -> channels.add(
                             json(row.status()).add("cause", row.cause()).add("shownState", row.shownState())));
-            JsonArrayBuilder paused = Json.createArrayBuilder();
+            JsonArrayBuilder paused = jsonp().createArrayBuilder();
             pauses.forEach(pause -> paused.add(json(pause)));
-            out().println(Json.createObjectBuilder()
+            out().println(jsonp().createObjectBuilder()
                     .add("at", overview.at().toString())
                     .add("channels", channels)
                     .add("pausedConsumers", paused)
                     .add("consumerGaps", gaps.json())
-                    .add("notices", Json.createArrayBuilder(overview.notices()))
+                    .add("notices", jsonp().createArrayBuilder(overview.notices()))
                     .build());
             return 0;
         }
@@ -142,7 +142,7 @@ final class StatusCommand extends BaseCommand {
     }
 
     private static JsonObjectBuilder json(ChannelStatus channel) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("name", channel.name())
                 .add("state", Names.of(channel.state()))
                 .add("reason", channel.reason())
@@ -159,7 +159,7 @@ final class StatusCommand extends BaseCommand {
     }
 
     private static JsonObjectBuilder json(ConsumerPause pause) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("channel", pause.channel())
                 .add("consumer", pause.consumer())
                 .add("since", pause.since().toString())
@@ -168,6 +168,6 @@ final class StatusCommand extends BaseCommand {
     }
 
     private static JsonObjectBuilder json(Count count) {
-        return Json.createObjectBuilder().add("value", count.value()).add("capped", count.capped());
+        return jsonp().createObjectBuilder().add("value", count.value()).add("capped", count.capped());
     }
 }

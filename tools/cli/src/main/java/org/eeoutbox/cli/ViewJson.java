@@ -1,6 +1,7 @@
 package org.eeoutbox.cli;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
@@ -23,16 +24,16 @@ final class ViewJson {
     private ViewJson() {}
 
     static JsonObjectBuilder result(InspectCommand.Result result) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("matches", array(result.matches(), match -> name(match).build()))
                 .add("aggregate", nullable(result.aggregate(), ViewJson::aggregate))
                 .add("events", array(result.events(), ViewJson::event))
-                .add("notes", array(result.notes(), Json::createValue));
+                .add("notes", array(result.notes(), jsonp()::createValue));
     }
 
     /** As everywhere in outboxctl, the ID is in its stored form. */
     private static JsonObjectBuilder name(AggregateRef aggregate) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("aggregateType", aggregate.type())
                 .add("aggregateId", aggregate.storedId())
                 .add("tenant", text(aggregate.tenant()));
@@ -45,19 +46,19 @@ final class ViewJson {
                 .add("next", text(view.next()))
                 .add(
                         "total",
-                        Json.createObjectBuilder()
+                        jsonp().createObjectBuilder()
                                 .add("value", view.total().value())
                                 .add("capped", view.total().capped()))
                 .add("summary", array(view.summary(), ViewJson::summary))
-                .add("blockers", array(view.blockers(), Json::createValue))
+                .add("blockers", array(view.blockers(), jsonp()::createValue))
                 .add("actions", array(view.actions(), ViewJson::action))
                 .add("progress", array(view.progress(), ViewJson::progress))
-                .add("notes", array(view.notes(), Json::createValue))
+                .add("notes", array(view.notes(), jsonp()::createValue))
                 .build();
     }
 
     private static JsonValue summary(AggregateView.Summary summary) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("consumer", text(summary.consumer()))
                 .add("states", counts(summary.states()))
                 .add("reprocessing", counts(summary.reprocessing()))
@@ -65,13 +66,13 @@ final class ViewJson {
     }
 
     private static JsonObjectBuilder counts(Map<String, Integer> counts) {
-        JsonObjectBuilder json = Json.createObjectBuilder();
+        JsonObjectBuilder json = jsonp().createObjectBuilder();
         counts.forEach(json::add);
         return json;
     }
 
     private static JsonValue progress(AggregateView.Progress progress) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("consumer", progress.consumer())
                 .add("source", progress.source())
                 .add("sequence", progress.sequence())
@@ -80,7 +81,7 @@ final class ViewJson {
     }
 
     static JsonValue event(EventView event) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("id", event.id())
                 .add("state", Names.of(event.state()))
                 .add("channel", text(event.channel()))
@@ -88,7 +89,7 @@ final class ViewJson {
                 .add("aggregateId", text(event.aggregate().map(AggregateRef::storedId)))
                 .add("tenant", text(event.aggregate().flatMap(AggregateRef::tenant)))
                 .add("type", text(event.type()))
-                .add("sequence", nullable(event.sequence().stream().boxed().findAny(), Json::createValue))
+                .add("sequence", nullable(event.sequence().stream().boxed().findAny(), jsonp()::createValue))
                 .add("occurredAt", text(event.occurredAt()))
                 .add("publishedAt", text(event.publishedAt()))
                 .add("stored", row(event.stored()))
@@ -100,7 +101,7 @@ final class ViewJson {
     }
 
     private static JsonValue consumer(ConsumerView consumer) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("name", consumer.name())
                 .add("state", Names.of(consumer.state()))
                 .add("explanation", consumer.explanation())
@@ -115,7 +116,7 @@ final class ViewJson {
     }
 
     private static JsonValue action(AuditEntry entry) {
-        return Json.createObjectBuilder()
+        return jsonp().createObjectBuilder()
                 .add("at", entry.at().toString())
                 .add("actor", entry.actor())
                 .add("action", entry.action())
@@ -131,7 +132,7 @@ final class ViewJson {
     }
 
     static JsonValue text(Optional<?> value) {
-        return nullable(value, present -> Json.createValue(present.toString()));
+        return nullable(value, present -> jsonp().createValue(present.toString()));
     }
 
     static <T> JsonValue nullable(Optional<T> value, Function<T, JsonValue> convert) {
@@ -139,7 +140,7 @@ final class ViewJson {
     }
 
     private static <T> JsonArrayBuilder array(List<T> items, Function<T, JsonValue> convert) {
-        JsonArrayBuilder array = Json.createArrayBuilder();
+        JsonArrayBuilder array = jsonp().createArrayBuilder();
         items.forEach(item -> array.add(convert.apply(item)));
         return array;
     }

@@ -1,8 +1,8 @@
 package org.eeoutbox.testing.junit;
 
 import static java.util.Objects.requireNonNull;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
 
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonException;
@@ -36,14 +36,14 @@ import org.eeoutbox.testing.junit.Contract.Published;
 /** A contract as indented JSON, sorted so that a change gives a small diff. Users keep these files, so only add to the format. */
 record ContractFile(Path path) {
 
-    private static final JsonString AS_PUBLISHED = Json.createValue("as published");
-    private static final JsonString EVERY_EVENT = Json.createValue("every event");
+    private static final JsonString AS_PUBLISHED = jsonp().createValue("as published");
+    private static final JsonString EVERY_EVENT = jsonp().createValue("every event");
     private static final Comparator<Event> EVENTS =
             Comparator.comparing(Event::type).thenComparing(Event::subtype).thenComparingInt(Event::version);
 
     /** Throws {@link JsonException} if the file is no contract. */
     Contract read() {
-        try (JsonReader reader = Json.createReader(new StringReader(content()))) {
+        try (JsonReader reader = jsonp().createReader(new StringReader(content()))) {
             JsonObject json = reader.readObject();
             List<Published> published = objects(json, "published").stream()
                     .map(each -> new Published(
@@ -109,7 +109,7 @@ record ContractFile(Path path) {
     }
 
     private static JsonValue coverage(int samples) {
-        return samples == Encryption.ALL ? EVERY_EVENT : Json.createValue(samples);
+        return samples == Encryption.ALL ? EVERY_EVENT : jsonp().createValue(samples);
     }
 
     private static Map<String, Set<String>> names(JsonObject json, String name) {
@@ -160,26 +160,26 @@ record ContractFile(Path path) {
     }
 
     void write(Contract contract) {
-        JsonArrayBuilder published = Json.createArrayBuilder();
+        JsonArrayBuilder published = jsonp().createArrayBuilder();
         List<Published> sorted = contract.published().stream()
                 .sorted(Comparator.comparing(Published::event, EVENTS).thenComparing(Published::channel))
                 .toList();
-        sorted.forEach(each -> published.add(Json.createObjectBuilder()
+        sorted.forEach(each -> published.add(jsonp().createObjectBuilder()
                 .add("channel", each.channel())
                 .add("aggregate", each.aggregate())
                 .add("aggregateId", each.aggregateId())
                 .addAll(json(each.event(), List.of()))
                 .addAll(json(each.encryption()))));
-        JsonArrayBuilder consumers = Json.createArrayBuilder();
+        JsonArrayBuilder consumers = jsonp().createArrayBuilder();
         contract.consumers().stream()
                 .sorted(Comparator.comparing(Consumer::channel).thenComparing(Consumer::name))
                 .forEach(each -> consumers.add(json(each, sorted)));
-        JsonObjectBuilder parking = Json.createObjectBuilder();
+        JsonObjectBuilder parking = jsonp().createObjectBuilder();
         contract.parking().forEach(parking::add);
         StringWriter text = new StringWriter();
-        try (JsonWriter writer = Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true))
+        try (JsonWriter writer = jsonp().createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true))
                 .createWriter(text)) {
-            writer.write(Json.createObjectBuilder()
+            writer.write(jsonp().createObjectBuilder()
                     .add("revision", contract.revision())
                     .add("published", published)
                     .add("consumers", consumers)
@@ -197,42 +197,42 @@ record ContractFile(Path path) {
     }
 
     private static JsonObjectBuilder json(Map<String, ? extends Collection<?>> lists) {
-        JsonObjectBuilder json = Json.createObjectBuilder();
-        lists.forEach((key, list) -> json.add(key, Json.createArrayBuilder(list)));
+        JsonObjectBuilder json = jsonp().createObjectBuilder();
+        lists.forEach((key, list) -> json.add(key, jsonp().createArrayBuilder(list)));
         return json;
     }
 
     /** Empty for an event that is not encrypted, whose entry so stays as earlier releases wrote it. */
     private static JsonObjectBuilder json(Encryption encryption) {
         if (encryption.equals(Encryption.NONE)) {
-            return Json.createObjectBuilder();
+            return jsonp().createObjectBuilder();
         }
-        JsonObjectBuilder json = Json.createObjectBuilder()
+        JsonObjectBuilder json = jsonp().createObjectBuilder()
                 .add("contentType", encryption.contentType())
                 .add("covers", coverage(encryption.coverage()));
         if (!encryption.profiles().isEmpty()) {
-            JsonObjectBuilder profiles = Json.createObjectBuilder();
+            JsonObjectBuilder profiles = jsonp().createObjectBuilder();
             encryption.profiles().forEach((profile, each) -> profiles.add(profile, coverage(each)));
             json.add("profiles", profiles);
         }
         if (!encryption.headers().isEmpty()) {
-            json.add("clearHeaders", Json.createArrayBuilder(encryption.headers()));
+            json.add("clearHeaders", jsonp().createArrayBuilder(encryption.headers()));
         }
-        return Json.createObjectBuilder().add("encryption", json);
+        return jsonp().createObjectBuilder().add("encryption", json);
     }
 
     private static JsonObjectBuilder json(Consumer consumer, List<Published> published) {
-        JsonObjectBuilder json = Json.createObjectBuilder().add("name", consumer.name());
+        JsonObjectBuilder json = jsonp().createObjectBuilder().add("name", consumer.name());
         if (!consumer.channel().isEmpty()) {
             json.add("channel", consumer.channel());
         }
-        JsonArrayBuilder reads = Json.createArrayBuilder();
+        JsonArrayBuilder reads = jsonp().createArrayBuilder();
         consumer.reads().stream().distinct().sorted(EVENTS).forEach(each -> reads.add(json(each, published)));
         return json.add("reads", reads);
     }
 
     private static JsonObjectBuilder json(Event event, List<Published> published) {
-        JsonObjectBuilder json = Json.createObjectBuilder().add("type", event.type());
+        JsonObjectBuilder json = jsonp().createObjectBuilder().add("type", event.type());
         if (!event.subtype().isEmpty()) {
             json.add("subtype", event.subtype());
         }
@@ -248,7 +248,7 @@ record ContractFile(Path path) {
                     .filter(each -> EVENTS.compare(each, event) == 0)
                     .limit(1)
                     .anyMatch(event::equals);
-            JsonArrayBuilder samples = Json.createArrayBuilder();
+            JsonArrayBuilder samples = jsonp().createArrayBuilder();
             event.samples().forEach(samples::add);
             json.add("samples", asPublished ? AS_PUBLISHED : samples.build());
             if (!asPublished && !event.values().isEmpty()) {

@@ -1,6 +1,7 @@
 package org.eeoutbox.testing.junit;
 
-import jakarta.json.Json;
+import static org.eeoutbox.internal.payload.JsonProviders.jsonp;
+
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.math.BigDecimal;
@@ -32,7 +33,7 @@ record ValueProbe(ApplicationContract application, Reader reader) {
     /** Likewise for BigDecimal, double and float. */
     private static final List<JsonValue> FRACTIONS = numbers("0.12345678901234567891", "0.123456789012", "0.5");
 
-    private static final JsonValue ANY_TEXT = Json.createValue("any text // 100%");
+    private static final JsonValue ANY_TEXT = jsonp().createValue("any text // 100%");
 
     /** Likewise for String, URI, ZonedDateTime, OffsetDateTime, Instant, LocalDateTime, and integers as text. */
     private static final List<JsonValue> TEXTS = Stream.concat(
@@ -45,12 +46,12 @@ record ValueProbe(ApplicationContract application, Reader reader) {
                                             "2001-02-03T04:05:06.123456789Z",
                                             "2001-02-03T04:05:06.123456789"),
                                     INTEGERS.stream().map(JsonValue::toString))
-                            .map(Json::createValue))
+                            .map(jsonp()::createValue))
             .toList();
 
     private static List<JsonValue> numbers(String... texts) {
         return Stream.of(texts)
-                .<JsonValue>map(text -> Json.createValue(new BigDecimal(text)))
+                .<JsonValue>map(text -> jsonp().createValue(new BigDecimal(text)))
                 .toList();
     }
 
@@ -84,7 +85,7 @@ record ValueProbe(ApplicationContract application, Reader reader) {
             }
             for (Object key : found.keys()) {
                 List<String> maps =
-                        fields.with(name(key, serializer).orElseGet(() -> Json.createValue(key.toString()))).stream()
+                        fields.with(name(key, serializer).orElseGet(() -> jsonp().createValue(key.toString()))).stream()
                                 .filter(path -> path.endsWith(JsonFields.KEYS))
                                 .toList();
                 if (key instanceof Enum<?> constant) {
@@ -228,7 +229,7 @@ record ValueProbe(ApplicationContract application, Reader reader) {
     }
 
     private static boolean isBlank(JsonFields fields, String path) {
-        return Stream.of(JsonValue.NULL, JsonValue.FALSE, Json.createValue(0))
+        return Stream.of(JsonValue.NULL, JsonValue.FALSE, jsonp().createValue(0))
                 .anyMatch(value -> fields.holds(path, value));
     }
 
