@@ -149,7 +149,7 @@ class GuideIT {
         restart();
         shop.run(page.next("curl"));
         awaitOutput(INVOICES, "\"total\":42");
-        awaitLog("OUTBOX-395 Allow 10 connections");
+        awaitLog("OUTBOX-395 Allow 15 connections");
         page.next("MySQL"); // ProductionPath runs it.
     }
 
