@@ -6,6 +6,7 @@ import jakarta.enterprise.inject.Instance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ import java.util.logging.Filter;
 import java.util.logging.Logger;
 import org.awaitility.core.ConditionFactory;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.eeoutbox.internal.connector.Assignment;
 import org.eeoutbox.internal.consumer.Envelope;
 import org.eeoutbox.internal.relay.StoreStatus.State;
 import org.eeoutbox.internal.tenant.Store;
@@ -77,6 +79,11 @@ final class Nodes implements AutoCloseable {
         @Override
         public long nanoTime() {
             return System.nanoTime() + skippedNanos.get();
+        }
+
+        @Override
+        public long consumerNanoTime() {
+            return frozenAt.orElseGet(System::nanoTime) + skippedNanos.get();
         }
 
         @Override
@@ -167,6 +174,10 @@ final class Nodes implements AutoCloseable {
 
         /** Offers events as a connector does, and returns the ids of those that have been acked. */
         List<String> receive(String channel, List<Envelope> events) {
+            return receive(channel, events, null);
+        }
+
+        List<String> receive(String channel, List<Envelope> events, Assignment partition) {
             List<String> acked = new CopyOnWriteArrayList<>();
             Queue<Envelope> remaining = new ConcurrentLinkedQueue<>(events);
             engine.subscribe(
@@ -181,7 +192,7 @@ final class Nodes implements AutoCloseable {
                         @Override
                         public void cancel() {}
                     }),
-                    message -> null);
+                    message -> partition);
             return acked;
         }
 
@@ -227,6 +238,7 @@ final class Nodes implements AutoCloseable {
 
     private final Instance<Object> beans;
     private final AtomicLong skippedNanos = new AtomicLong();
+    private volatile OptionalLong frozenAt = OptionalLong.empty();
     private final List<Node> running = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Future<?> heartbeat;
@@ -250,6 +262,11 @@ final class Nodes implements AutoCloseable {
      */
     void advance(Duration time) {
         skippedNanos.addAndGet(time.toNanos());
+    }
+
+    /** From now on, time passes for the consumers only by {@link #advance}. */
+    void freezeConsumersClock() {
+        frozenAt = OptionalLong.of(System.nanoTime());
     }
 
     /** For a consumer: blocks at a gate, and unless that is open, has already taken so long. */
