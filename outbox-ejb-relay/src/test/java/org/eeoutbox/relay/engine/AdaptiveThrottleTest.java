@@ -116,8 +116,10 @@ class AdaptiveThrottleTest {
     @Test
     void aBaselineFromASlowPeriodExpires() {
         commitMillis *= 5;
-        run(1);
+        harmfulRate = Double.POSITIVE_INFINITY; // A slowdown would make it measure a new baseline anyway.
+        run(3);
         commitMillis /= 5;
+        harmfulRate = 50_000;
         run(10);
         assertThat(run(10).slowdown()).isLessThan(1.25);
     }

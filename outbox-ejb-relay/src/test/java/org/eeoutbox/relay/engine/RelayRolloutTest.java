@@ -44,11 +44,9 @@ class RelayRolloutTest extends RelayFixture {
 
     @Test
     void unorderedEventsWaitToo() {
-        OutboxEvent excluded = appendToAll().stream()
-                .filter(event -> !policy(10).includes(event.message()))
-                .findFirst()
-                .orElseThrow();
-        store.append(SHARD, excluded.message().aggregateId(), false);
+        appendToAll();
+        // Its aggregate has no ordered event, behind which it would wait anyway.
+        store.append(SHARD, "only-unordered", false);
         Relay none = started(broker, rollout(0));
         none.wake(Set.of(SHARD));
         eventually().until(() -> store.waiting().size() == AGGREGATES + 1);
