@@ -1,6 +1,5 @@
 package org.eeoutbox.operations;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -169,16 +168,6 @@ public interface OutboxInspection {
      * @return one page
      */
     Page<AuditEntry> audit(Optional<UUID> event, int limit, Optional<String> from);
-
-    /**
-     * Lists the audit entries of the calls of {@link OutboxOperations#reprocess} with some arguments, also of rejected ones.
-     *
-     * @param id the id that the calls have named
-     * @param consumer the consumer that they have named
-     * @param since the earliest time, by the database's clock
-     * @return at most {@value #MAX_PAGE}, newest first
-     */
-    List<AuditEntry> reprocessings(UUID id, String consumer, Instant since);
 
     /**
      * Reads an event's payload and headers. Returns them only after an audit entry with the action {@code reveal} is

@@ -5,7 +5,6 @@ import static org.eeoutbox.jpa.operations.Access.Role.VIEWER;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import java.util.UUID;
 import org.eeoutbox.internal.operations.DiagnosedOverview;
 import org.eeoutbox.internal.operations.EffectNotes;
 import org.eeoutbox.internal.operations.PrivilegeReport;
+import org.eeoutbox.internal.operations.SubmittedForm;
 import org.eeoutbox.jpa.dialect.Diagnostics;
 import org.eeoutbox.jpa.dialect.Dialect;
 import org.eeoutbox.jpa.dialect.RoleAudit;
@@ -66,7 +66,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class GuardedInspection extends Guarded
-        implements OutboxInspection, PrivilegeReport, EffectNotes, DiagnosedOverview.Source {
+        implements OutboxInspection,
+                PrivilegeReport,
+                EffectNotes,
+                DiagnosedOverview.Source,
+                SubmittedForm.AuditEntries {
 
     /** For CDI. */
     protected GuardedInspection() {
@@ -232,8 +236,8 @@ public class GuardedInspection extends Guarded
     }
 
     @Override
-    public List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) {
-        return read(VIEWER, "read the audit log", session -> new AuditLog(session).reprocessings(id, consumer, since));
+    public Optional<AuditEntry> auditEntry(UUID id) {
+        return read(VIEWER, "read the audit log", session -> new AuditLog(session).entry(id));
     }
 
     @Override

@@ -10,7 +10,6 @@ import jakarta.json.bind.JsonbBuilder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.eeoutbox.OutboxMessage;
+import org.eeoutbox.OutboxStoreException;
 import org.eeoutbox.internal.consumer.Parking;
+import org.eeoutbox.internal.operations.SubmittedForm;
 import org.eeoutbox.jpa.capture.JdbcParking;
 import org.eeoutbox.jpa.operations.view.Views;
 import org.eeoutbox.jpa.store.Schema;
@@ -344,21 +345,28 @@ abstract class AggregateViewContract {
     }
 
     @Test
-    void aRequestToReprocessIsFoundByItsArguments() throws SQLException {
+    void aFormsSecondSubmissionRollsBackAndFindsTheFirstOnesEntry() throws SQLException {
         UUID id = fire("42");
         publish("orders");
-        processed("bil_ing", id);
+        processed("billing", id);
         update("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
-                + " VALUES ('orders', 'bil_ing', TRUE, CURRENT_TIMESTAMP)");
-        assertThat(operations.reprocess(id, "bil_ing", WHY).done()).isTrue();
+                + " VALUES ('orders', 'billing', TRUE, CURRENT_TIMESTAMP)");
+        SubmittedForm second = new SubmittedForm("one");
+        assertThat(second.earlierRun(inspection)).isEmpty();
+        assertThat(new SubmittedForm("one")
+                        .run(() -> operations.reprocess(id, "billing", WHY))
+                        .done())
+                .isTrue();
+        update("DELETE FROM outbox_waiting");
 
-        List<AuditEntry> found = inspection.reprocessings(id, "bil_ing", Instant.EPOCH);
-        assertThat(found).hasSize(1);
-        assertThat(inspection.reprocessings(id, "bil%", Instant.EPOCH)).isEmpty();
-        assertThat(inspection.reprocessings(UUID.randomUUID(), "bil_ing", Instant.EPOCH))
-                .isEmpty();
-        assertThat(inspection.reprocessings(id, "bil_ing", found.get(0).at().plusSeconds(1)))
-                .isEmpty();
+        assertThatThrownBy(() -> second.run(() -> operations.reprocess(id, "billing", WHY)))
+                .isInstanceOf(OutboxStoreException.class);
+
+        assertThat(second.earlierRun(inspection)).map(AuditEntry::action).hasValue("reprocess");
+        assertThat(new SubmittedForm("two")
+                        .run(() -> operations.reprocess(id, "billing", WHY))
+                        .done())
+                .isTrue();
     }
 
     @Test

@@ -5,9 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.Log;
 import org.eeoutbox.internal.log.ShellWord;
+import org.eeoutbox.internal.operations.SubmittedForm;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
@@ -17,6 +20,8 @@ import org.eeoutbox.spi.AesGcmProtector;
 
 /** Leads through an action: the reason, a preview where there is one, progress and the result. */
 record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
+
+    static final String FORM_ID = "formId";
 
     /** URL encoding can triple it, and it must still fit into a request. */
     private static final int MAX_EDITABLE = RequestReader.MAX_BODY / 4;
@@ -31,17 +36,15 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
         html.finish(200, "action");
     }
 
-    /** {@code shownAt} is empty if a script has built the request without a form. */
-    void submit(Parameters sent, Optional<Instant> shownAt) {
+    /** {@code formId} is empty if a script has built the request without a form. */
+    void submit(Parameters sent, Optional<String> formId) {
         Parameters given = ofRow(sent);
         describe(given);
+        Optional<SubmittedForm> form = formId.filter(id -> !given.flag("dryRun") && !action.isRepeatable())
+                .map(id -> new SubmittedForm(action.path() + "/" + id));
         try {
-            Optional<AuditEntry> earlier =
-                    shownAt.flatMap(time -> new SubmittedForm(action, given, time).earlierRun(backend.inspection));
             Instant now = stampForms();
-            if (earlier.isPresent()) {
-                html.put("actions", List.of(earlier.get()));
-                html.finish(200, "repeated");
+            if (showsEarlierRun(form)) {
                 return;
             }
             boolean preview = given.flag("dryRun");
@@ -53,10 +56,14 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                 // The change is about to outdate the counts.
                 html.put("dashboard", null);
             }
-            Record result = new Actions(backend).run(action, in, progress -> {
+            Supplier<Record> work = () -> new Actions(backend).run(action, in, progress -> {
                 html.putAll(progress);
                 html.append(200, "progress");
             });
+            Record result = form.map(each -> each.run(work)).orElseGet(work);
+            if (result instanceof Actions.Progress bulk && bulk.done() == 0 && showsEarlierRun(form)) {
+                return;
+            }
             html.putAll(result);
             if (result instanceof Content content) {
                 edit(content, in);
@@ -64,17 +71,39 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                 html.finish(200, !preview ? "result" : action == OperatorAction.REPAIR ? "diff" : "preview");
             }
         } catch (RuntimeException e) {
+            if (wasOvertaken(form, e)) {
+                return;
+            }
             HttpError error = HttpError.of(e);
             html.put("alert", error.detail);
             html.finish(error.status, action == OperatorAction.REPAIR ? "editor" : "action");
         }
     }
 
-    /** Gives the page's forms the time that a {@link SubmittedForm} needs, and returns it. The same query counts the trouble. */
+    private boolean showsEarlierRun(Optional<SubmittedForm> form) {
+        Optional<AuditEntry> earlier = form.flatMap(each -> each.earlierRun(backend.inspection));
+        earlier.ifPresent(entry -> {
+            html.put("actions", List.of(entry));
+            html.finish(200, "repeated");
+        });
+        return earlier.isPresent();
+    }
+
+    /** An overlapping submission fails on the audit log's key, or earlier because its event has gone or changed. */
+    private boolean wasOvertaken(Optional<SubmittedForm> form, RuntimeException failure) {
+        try {
+            return showsEarlierRun(form);
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+            return false;
+        }
+    }
+
+    /** Gives the page's forms a new id, and returns the database's time. The same query counts the trouble. */
     private Instant stampForms() {
         Queries.Channels overview = new Queries(backend).overview();
         html.put("dashboard", Dashboard.of(overview));
-        html.put(SubmittedForm.FIELD, overview.at().toString());
+        html.put(FORM_ID, UUID.randomUUID().toString());
         return overview.at();
     }
 

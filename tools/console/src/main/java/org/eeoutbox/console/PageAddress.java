@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record PageAddress(String base, String page, List<String> inPath, List<String> inQuery) {
 
     private static final Pattern LINK = Pattern.compile("( (?:href|action|formaction)=\")(/[^\"?]*)\\?([^\"]*)");
-    private static final Pattern UNSAFE = Pattern.compile("[^\\w.=%-]");
+    private static final Pattern UNSAFE = Pattern.compile("[^\\w=%-]");
     private static final Pattern APPENDED_BY_LOGIN = Pattern.compile("(session_state|iss)=.*");
     private static final Pattern LOGIN_RESPONSE = Pattern.compile("(code|error|state)=.*");
 
@@ -72,8 +72,11 @@ record PageAddress(String base, String page, List<String> inPath, List<String> i
 
     /** Always has an equals sign, so that it cannot be {@code ..}. */
     private static String segment(String parameter) {
-        String escaped = UNSAFE.matcher(parameter)
-                .replaceAll(unsafe -> unsafe.group().equals("+") ? "%20" : URLEncoder.encode(unsafe.group(), UTF_8));
+        String escaped = UNSAFE.matcher(parameter).replaceAll(unsafe -> switch (unsafe.group()) {
+            case "+" -> "%20";
+            case "." -> "%2E"; // Proxies and firewalls would take the path's end for a file's extension.
+            default -> URLEncoder.encode(unsafe.group(), UTF_8);
+        });
         return "/" + escaped.replace('%', '~') + (escaped.contains("=") ? "" : "=");
     }
 

@@ -1,7 +1,6 @@
 package org.eeoutbox.console;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -208,11 +207,12 @@ final class Pages implements Frontend {
     private void submit(OperatorAction action, Map<String, String> values) {
         Csrf.checkForm(exchange.request, values.remove(Csrf.FIELD));
         html.put("expected", values.remove("expected"));
-        Optional<Instant> shownAt = new Parameters(values).time(SubmittedForm.FIELD);
-        html.put(SubmittedForm.FIELD, values.remove(SubmittedForm.FIELD));
+        Optional<String> formId =
+                Optional.ofNullable(values.remove(ActionPages.FORM_ID)).filter(id -> !id.isEmpty());
+        html.put(ActionPages.FORM_ID, formId.orElse(null));
         Parameters in = checked(action, new Parameters(values));
         Backend store = new StoreChoice(backend, html).choose(action, in);
-        new ActionPages(store, html, action).submit(in, shownAt);
+        new ActionPages(store, html, action).submit(in, formId);
     }
 
     /** Shows an action's form. A POST that a login has interrupted also returns here, without its fields. */

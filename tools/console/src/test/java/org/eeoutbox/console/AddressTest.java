@@ -35,7 +35,8 @@ class AddressTest extends EmbeddedConsole {
         "events?state=waiting&channel=&type=a%2Fb+c~, events/state=waiting/type=a~2Fb~20c~7E",
         "?code=1&state=2&session_state=3&iss=4, ''",
         "events/state=waiting?code=1&state=2&scope=openid, events/state=waiting",
-        "audit?..&limit=1&x=../.., audit/..=/limit=1/x=..~2F.."
+        "audit?..&limit=1&x=../.., audit/~2E~2E=/limit=1/x=~2E~2E~2F~2E~2E",
+        "events?aggregateId=ann@example.com, events/aggregateId=ann~40example~2Ecom"
     })
     void aQueryMovesIntoThePathWithoutTheLoginsResponse(String requested, String shown) {
         Reply page = OPERATOR.get(BASE + requested);

@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.eeoutbox.console.Client.Reply;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +102,53 @@ class ReloadTest extends EmbeddedConsole {
                 .hasSize(1);
     }
 
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REVEAL")
+    void overlappingSubmissionsOnTwoNodesHaveOneEffect(OperatorAction action) throws Exception {
+        makePossible(action);
+        Map<String, String> fields =
+                action == OperatorAction.ERASE ? Map.of("reason", Tables.MARKUP, "includeUnpublished", "true") : REASON;
+        Reply form = lastForm(url(action), fields);
+        List<Reply> pages;
+
+        try (ExecutorService clicks = Executors.newFixedThreadPool(2)) {
+            CyclicBarrier together = new CyclicBarrier(2);
+            pages = clicks
+                    .invokeAll(Stream.of("/shop/", "/filtered/")
+                            .<Callable<Reply>>map(node -> () -> {
+                                together.await();
+                                return OPERATOR.submit(form, fields, target -> target.replace("/shop/", node));
+                            })
+                            .toList())
+                    .stream()
+                    .map(Future::resultNow)
+                    .toList();
+        }
+
+        assertThat(pages).extracting(Reply::status).containsOnly(200);
+        if (action.isRepeatable()) {
+            assertThat(TABLES.sql("SELECT event_id FROM outbox_audit WHERE done"))
+                    .isNotEmpty()
+                    .doesNotHaveDuplicates();
+        } else {
+            assertThat(pages)
+                    .filteredOn(page -> page.html().selectFirst(".notice.ok") != null)
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void anotherFormRunsWithTheSameTargetAndReason() {
+        Reply mine = OPERATOR.get(url(OperatorAction.PAUSE));
+        OPERATOR.submit(OPERATOR.get(url(OperatorAction.PAUSE)), REASON);
+        OPERATOR.submit(OPERATOR.get(url(OperatorAction.RESUME)), REASON);
+
+        OPERATOR.submit(mine, REASON);
+
+        assertThat(TABLES.sql("SELECT channel FROM outbox_channel WHERE paused_since IS NOT NULL"))
+                .containsExactly(Tables.MARKUP);
+    }
+
     @Test
     void aReloadedBulkActionSparesAnEventThatHasFailedAgain() {
         Reply form = lastForm("republish-all?all=true", REASON);
@@ -141,7 +194,9 @@ class ReloadTest extends EmbeddedConsole {
         }
         TABLES.sql("UPDATE outbox_published SET type = 'placed'");
         assertThat(OPERATOR.submit(placed, REASON).text()).contains("Finished: 1 of 1");
-        for (Reply form : List.of(placed, paid, recent)) {
+        assertThat(OPERATOR.submit(placed, REASON).text()).contains(REPEATED);
+        TABLES.sql("UPDATE outbox_published SET type = 'paid'");
+        for (Reply form : List.of(paid, recent)) {
             assertThat(OPERATOR.submit(form, REASON).text()).contains(REPEATED);
         }
     }

@@ -80,10 +80,6 @@ public final class Audit {
             columns.put("event_type", event.type());
             ownSequence(event).ifPresent(sequence -> columns.put("event_sequence", sequence));
         }
-        if (decision.request().isPresent()) {
-            columns.put("reprocess_id", decision.request().get().id().toString());
-            columns.put("reprocess_consumer", decision.request().get().consumer());
-        }
         return columns;
     }
 

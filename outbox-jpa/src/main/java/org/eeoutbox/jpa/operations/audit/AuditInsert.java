@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.eeoutbox.internal.operations.SubmittedForm;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.Texts;
@@ -41,7 +42,12 @@ final class AuditInsert {
     /** Adds an entry, given by the columns that describe its subject and its result. */
     void add(Map<String, @Nullable Object> columns, boolean done) {
         Map<String, @Nullable Object> entry = new LinkedHashMap<>(columns);
-        entry.put("id", UuidCreator.getTimeOrderedEpoch());
+        entry.put(
+                "id",
+                SubmittedForm.current()
+                        .filter(form -> entries.isEmpty())
+                        .map(SubmittedForm::entryId)
+                        .orElseGet(UuidCreator::getTimeOrderedEpoch));
         entry.put("actor", session.actor());
         entry.put("action", action);
         entry.put("reason", intent.reason());

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,7 +18,6 @@ import org.eeoutbox.jpa.operations.tables.Paging;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.operations.AggregateKey;
 import org.eeoutbox.operations.AuditEntry;
-import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Page;
 
 /** Reads the audit log. */
@@ -55,16 +53,10 @@ public record AuditLog(Session session) {
         return "COALESCE(done, " + ReleasedSentences.IS_DONE + ")";
     }
 
-    /** The requests to reprocess that have named an id and a consumer. Only the sentences of an earlier release's rows have those. */
-    public List<AuditEntry> reprocessings(UUID id, String consumer, Instant since) throws SQLException {
-        Fragment named = Fragment.of(
-                        "reprocess_id = ? AND reprocess_consumer = ? OR reprocess_id IS NULL", id.toString(), consumer)
-                .and(ReleasedSentences.isReprocessing(id, consumer))
-                .parenthesized();
-        return read(Fragment.of("at >= ? AND action = 'reprocess'", since).and(named), OutboxInspection.MAX_PAGE)
-                .stream()
+    public Optional<AuditEntry> entry(UUID id) throws SQLException {
+        return read(Fragment.of("id = ?", id), 1).stream()
                 .map(AuditRecord::entry)
-                .toList();
+                .findFirst();
     }
 
     /** The last discard among some entries. */

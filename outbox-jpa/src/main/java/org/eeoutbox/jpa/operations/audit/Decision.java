@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param detail the explanation as the audit stores it
  * @param originId for a parked copy, the id of the event that was received
  * @param discarded the event that was deleted, of which only the audit keeps type and sequence
- * @param request the arguments of a request to reprocess
  */
 public record Decision(
         boolean done,
@@ -25,23 +24,10 @@ public record Decision(
         @Nullable UUID eventId,
         Optional<SkippedCopy> skipped,
         Optional<String> originId,
-        Optional<EventInfo> discarded,
-        Optional<Request> request) {
-
-    /** The id and the consumer that an operator has named. */
-    public record Request(UUID id, String consumer) {}
+        Optional<EventInfo> discarded) {
 
     public Decision(boolean done, String explanation, @Nullable AggregateKey aggregate, @Nullable UUID eventId) {
-        this(
-                done,
-                explanation,
-                explanation,
-                aggregate,
-                eventId,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        this(done, explanation, explanation, aggregate, eventId, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public static Decision done(LocatedEvent row, String explanation) {
@@ -61,30 +47,23 @@ public record Decision(
                 eventId,
                 skipped,
                 originId,
-                discarded,
-                request);
+                discarded);
     }
 
     /** Gives the caller other words than the audit. */
     public Decision shownAs(String text) {
-        return new Decision(done, text, detail, aggregate, eventId, skipped, originId, discarded, request);
+        return new Decision(done, text, detail, aggregate, eventId, skipped, originId, discarded);
     }
 
     public Decision skipping(Optional<SkippedCopy> copy) {
-        return new Decision(done, explanation, detail, aggregate, eventId, copy, originId, discarded, request);
+        return new Decision(done, explanation, detail, aggregate, eventId, copy, originId, discarded);
     }
 
     public Decision withOrigin(Optional<String> original) {
-        return new Decision(done, explanation, detail, aggregate, eventId, skipped, original, discarded, request);
+        return new Decision(done, explanation, detail, aggregate, eventId, skipped, original, discarded);
     }
 
     public Decision discarding(EventInfo event) {
-        return new Decision(
-                done, explanation, detail, aggregate, eventId, skipped, originId, Optional.of(event), request);
-    }
-
-    public Decision answering(Request asked) {
-        return new Decision(
-                done, explanation, detail, aggregate, eventId, skipped, originId, discarded, Optional.of(asked));
+        return new Decision(done, explanation, detail, aggregate, eventId, skipped, originId, Optional.of(event));
     }
 }

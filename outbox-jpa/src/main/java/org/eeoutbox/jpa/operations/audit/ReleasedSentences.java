@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.operations.audit.AuditRecord.Discarded;
 import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.EventInfo;
@@ -66,14 +65,6 @@ public final class ReleasedSentences {
         }
         return Optional.of(new Discarded(
                 match.group(1), Optional.ofNullable(match.group(2)).map(Long::valueOf)));
-    }
-
-    /** The SQL condition that the detail of a request to reprocess names an event and a consumer. */
-    static Fragment isReprocessing(UUID id, String consumer) {
-        return Fragment.of(
-                "detail LIKE ? AND detail LIKE ? ESCAPE '!'",
-                "%" + id + "%",
-                "%'" + consumer.replaceAll("[!%_]", "!$0") + "'%");
     }
 
     /** The end of a rejection that quotes an earlier discard's reason. */

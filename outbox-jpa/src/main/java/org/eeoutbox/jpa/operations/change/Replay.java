@@ -5,14 +5,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.eeoutbox.OutboxOperationException;
-import org.eeoutbox.internal.operations.ReplayFilters;
+import org.eeoutbox.internal.operations.SubmittedForm;
 import org.eeoutbox.jpa.jdbc.Sql;
 import org.eeoutbox.jpa.operations.audit.Audit;
+import org.eeoutbox.jpa.operations.audit.AuditLog;
 import org.eeoutbox.jpa.operations.audit.Decision;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.LocatedEvent;
@@ -64,8 +68,7 @@ public final class Replay {
                 return;
             }
             Instant due = start.plus(PACE.multipliedBy(pages++));
-            int copied = operator.run("replay events", intent.dryRun(), session -> copy(session, criteria, rows, due));
-            progress.accept(counts.add(rows.size(), copied));
+            replay(criteria, rows, due).ifPresent(copied -> progress.accept(counts.add(rows.size(), copied)));
         });
         operator.run(
                 "close the gaps that the replay has filled",
@@ -92,13 +95,33 @@ public final class Replay {
                 : query.and("e.channel NOT IN (" + Sql.repeat("?", channels.size()) + ")", channels.toArray());
     }
 
+    /** Returns how many of a page's events it has copied; empty if another submission of the same form has run that page. */
+    private OptionalInt replay(EventCriteria criteria, List<LocatedEvent> rows, Instant due) {
+        Supplier<OptionalInt> transaction =
+                () -> operator.run("replay events", intent.dryRun(), session -> copy(session, criteria, rows, due));
+        SubmittedForm form = SubmittedForm.current().orElse(null);
+        if (form == null) {
+            return transaction.get();
+        }
+        SubmittedForm page = form.page(rows.getFirst().id(), rows.getLast().id());
+        OptionalInt copied = page.run(transaction);
+        if (copied.isEmpty()) {
+            form.skip(page);
+        }
+        return copied;
+    }
+
     /** The locks keep two replays of the same events apart. They lock no shard, since much history can take a while to read. */
-    private int copy(Session session, EventCriteria criteria, List<LocatedEvent> rows, Instant due)
+    private OptionalInt copy(Session session, EventCriteria criteria, List<LocatedEvent> rows, Instant due)
             throws SQLException {
         Set<String> channels = new TreeSet<>();
         rows.forEach(row -> channels.add(row.aggregate().channel()));
         for (String channel : channels) {
             session.lockAgainstOperators(channel);
+        }
+        SubmittedForm page = SubmittedForm.current().orElse(null);
+        if (page != null && new AuditLog(session).entry(page.entryId()).isPresent()) {
+            return OptionalInt.empty();
         }
         Instant first = rows.get(0).info().since();
         Instant last = rows.get(rows.size() - 1).info().since();
@@ -110,11 +133,26 @@ public final class Replay {
                     rows.stream().map(LocatedEvent::aggregate).distinct().toList();
             boolean named = (criteria.aggregateId().isPresent() || rows.size() == 1) && aggregates.size() == 1;
             String detail = copied + " events published from " + first + " to " + last + " are sent again, from event "
-                    + ids.get(0) + " to " + ids.get(ids.size() - 1) + "." + ReplayFilters.sentence(criteria);
+                    + ids.get(0) + " to " + ids.get(ids.size() - 1) + "." + filters(criteria);
             Decision decision = new Decision(
                     /* done= */ true, detail, named ? aggregates.get(0) : null, ids.size() == 1 ? ids.get(0) : null);
             Audit.write(session, "replay", intent, decision);
         }
-        return copied;
+        return OptionalInt.of(copied);
+    }
+
+    /** The aggregate's id is left out, because it may be personal data. So is the period's end, which each preview sets to the present. */
+    private static String filters(EventCriteria criteria) {
+        StringJoiner filters = new StringJoiner(", ", " Filters: ", ".");
+        criteria.tenant().ifPresent(tenant -> filters.add("tenant '" + tenant + "'"));
+        criteria.channel().ifPresent(channel -> filters.add("channel '" + channel + "'"));
+        criteria.consumer().ifPresent(consumer -> filters.add("consumer '" + consumer + "'"));
+        criteria.aggregateType().ifPresent(type -> filters.add("aggregate type '" + type + "'"));
+        criteria.type().ifPresent(type -> filters.add("type '" + type + "'"));
+        filters.add(criteria.from()
+                .filter(Instant.EPOCH::isBefore)
+                .map(from -> "from " + from)
+                .orElse("from the beginning"));
+        return filters.toString();
     }
 }

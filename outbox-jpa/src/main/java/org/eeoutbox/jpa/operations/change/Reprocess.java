@@ -92,9 +92,7 @@ public final class Reprocess {
                 "reprocess",
                 "event " + id,
                 intent,
-                session -> new Reprocess(session, id, consumer, intent.dryRun())
-                        .decide()
-                        .answering(new Decision.Request(id, consumer)));
+                session -> new Reprocess(session, id, consumer, intent.dryRun()).decide());
     }
 
     private Decision decide() throws SQLException {

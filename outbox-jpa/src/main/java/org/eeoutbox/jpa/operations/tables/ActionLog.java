@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.internal.log.LogMessage;
+import org.eeoutbox.internal.operations.SubmittedForm;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,9 @@ public final class ActionLog {
     }
 
     void committed() {
+        if (!subjects.isEmpty()) {
+            SubmittedForm.current().ifPresent(SubmittedForm::markCommitted);
+        }
         subjects.forEach((kind, all) -> {
             String subject = all.size() == 1 ? all.get(0) : all.size() + " events";
             String channel = kind.channel().map(ActionLog::describe).orElse("");
