@@ -131,7 +131,7 @@ public class EventRow {
         return payload == null ? null : payload.clone();
     }
 
-    /** {@return when the event was fired, in UTC} */
+    /** {@return when the event was fired, in UTC} With EclipseLink, it is an hour late in the JVM zone's daylight saving gap. */
     public OffsetDateTime getOccurredAt() {
         return occurredAt.withOffsetSameInstant(ZoneOffset.UTC);
     }
