@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * A part of a list.
  *
- * @param events in the order of their ids, which is about that of their occurrence; published ones in the order of their
- *     publication. Unmodifiable
+ * @param events about in the order of their occurrence, and those of one aggregate in sequence; quarantined and published ones
+ *     by the time at which they became so. Unmodifiable
  * @param next where the next part begins, for {@link OutboxOperations#find}; empty if this is the last. To be handed
  *     back as it is
  */

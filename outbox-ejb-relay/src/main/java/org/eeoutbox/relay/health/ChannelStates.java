@@ -73,9 +73,11 @@ public final class ChannelStates implements RelayListener {
         return outage(channel).or(() -> silence(channel).map(time -> "no ack for " + time.toSeconds() + " s"));
     }
 
-    /** The last failure of a send, while the channel is unavailable. */
+    /** The last failure of a send while the channel is unavailable, or else the broker's silence. */
     public Optional<FailureSummary> failure(String channel) {
-        return outage(channel).flatMap(any -> of(channel).failure);
+        return outage(channel)
+                .flatMap(any -> of(channel).failure)
+                .or(() -> silence(channel).map(any -> new FailureSummary("no ack from the broker", null)));
     }
 
     /** The troubles that failed sends have shown. */

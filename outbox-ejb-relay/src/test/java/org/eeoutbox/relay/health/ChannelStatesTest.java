@@ -40,6 +40,18 @@ class ChannelStatesTest {
     }
 
     @Test
+    void aBrokerThatDoesNotAnswerIsReportedBeforeASendFails() {
+        states.sent(event);
+        assertThat(states.failure("orders")).isEmpty();
+
+        now.set(ChannelStates.PATIENCE.toNanos() + 1);
+        assertThat(states.failure("orders").orElseThrow().text()).isEqualTo("no ack from the broker");
+
+        states.acked(event, 1);
+        assertThat(states.failure("orders")).isEmpty();
+    }
+
+    @Test
     void aPoisonEventSaysNothingAboutTheChannel() {
         fail(1);
         assertThat(states.trouble("orders")).isEmpty();

@@ -26,8 +26,10 @@ import org.eeoutbox.operations.ChannelStatus;
 import org.eeoutbox.operations.ChannelStatus.State;
 import org.eeoutbox.operations.ConsumerInfo;
 import org.eeoutbox.operations.Count;
+import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
+import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.OutboxInspection;
 import org.eeoutbox.operations.Page;
@@ -255,6 +257,38 @@ abstract class InspectionContract extends PendingContract {
         assertThatThrownBy(() -> inspection.timeline(aggregate("\0"), 1, Optional.empty()))
                 .isInstanceOf(OutboxOperationException.class);
         assertThatThrownBy(() -> inspection.reveal(UUID.randomUUID(), " ")).hasMessageContaining("blank");
+    }
+
+    @Test
+    void eventsWithRandomIdsAreListedByTimeAndThoseOfAnAggregateInSequence() throws SQLException {
+        List<UUID> waiting = new ArrayList<>();
+        List<UUID> quarantined = new ArrayList<>();
+        for (int i = 1; i <= 12; i++) {
+            // The later sequences have the earlier times, and each time occurs three times.
+            Instant time = NOON.minusMillis((i - 1) / 3);
+            waiting.add(tables.blocked(Event.of("a", i)).id());
+            tables.update("UPDATE outbox_waiting SET occurred_at = ? WHERE sequence = ?", time, i);
+            quarantined.add(
+                    tables.quarantined(Event.of("b", i), "Kind", "error", time).id());
+        }
+        List<Integer> byTime = List.of(9, 10, 11, 6, 7, 8, 3, 4, 5, 0, 1, 2);
+
+        assertThat(listed(EventCriteria.in(EventState.WAITING)))
+                .map(waiting::indexOf)
+                .isEqualTo(byTime);
+        assertThat(listed(EventCriteria.in(EventState.QUARANTINED)))
+                .map(quarantined::indexOf)
+                .isEqualTo(byTime);
+        assertThat(listed(EventCriteria.in(EventState.WAITING).aggregateId("a")))
+                .isEqualTo(waiting);
+        assertThat(listed(EventCriteria.in(EventState.QUARANTINED).aggregateId("b")))
+                .isEqualTo(quarantined);
+    }
+
+    private List<UUID> listed(EventCriteria criteria) {
+        return allPages(from -> inspection().events(criteria, 2, from)).stream()
+                .map(event -> event.stored().id())
+                .toList();
     }
 
     private static <T> List<T> allPages(Function<Optional<String>, Page<T>> read) {

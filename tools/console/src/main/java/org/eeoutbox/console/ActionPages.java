@@ -15,7 +15,10 @@ import org.eeoutbox.operations.AuditEntry;
 import org.eeoutbox.operations.EventDetails;
 import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
+import org.eeoutbox.operations.Intent;
 import org.eeoutbox.operations.ListedEvent;
+import org.eeoutbox.operations.Outcome;
+import org.eeoutbox.operations.Repair;
 import org.eeoutbox.spi.AesGcmProtector;
 
 /** Leads through an action: the reason, a preview where there is one, progress and the result. */
@@ -33,7 +36,21 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
         stampForms();
         lookUpEvent(in);
         nameConsumers(in);
-        html.finish(200, "action");
+        html.finish(200, action == OperatorAction.REPAIR && isRefused(in.id()) ? "unrepairable" : "action");
+    }
+
+    /** Tries the repair of a pending event as a dry run, so that the operator does not edit it in vain. */
+    private boolean isRefused(UUID id) {
+        if (backend.operations
+                .show(id)
+                .filter(row -> row.event().state() == EventState.PENDING)
+                .isEmpty()) {
+            return false;
+        }
+        Outcome trial = backend.operations.repair(
+                id, Repair.tombstone(), Intent.because("Trial").asDryRun());
+        html.put("explanation", trial.explanation());
+        return !trial.done();
     }
 
     /** {@code formId} is empty if a script has built the request without a form. */

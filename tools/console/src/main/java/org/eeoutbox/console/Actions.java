@@ -110,7 +110,7 @@ record Actions(Backend backend) {
         if (in.optional("until").isEmpty()) {
             throw HttpError.badRequest("'until' is required. Give the dry run and the operation the same past time.");
         }
-        if (in.only(ConsoleRoute.FILTERS).values().size() == 1) {
+        if (!BulkScope.hasFilterBesidesUntil(in)) {
             throw HttpError.badRequest("Give a filter besides 'until', such as a channel.");
         }
         DiscardReport report =

@@ -42,4 +42,8 @@ final class BulkScope {
     static boolean hasFilter(Parameters in) {
         return !in.only(ConsoleRoute.FILTERS).values().isEmpty();
     }
+
+    static boolean hasFilterBesidesUntil(Parameters in) {
+        return in.only(ConsoleRoute.FILTERS).values().keySet().stream().anyMatch(name -> !name.equals("until"));
+    }
 }

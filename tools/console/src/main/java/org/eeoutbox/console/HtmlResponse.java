@@ -2,6 +2,7 @@ package org.eeoutbox.console;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.eeoutbox.internal.log.Release;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class HtmlResponse {
 
     private static final String RELEASE = Release.name();
+
+    /** These show no payload. The browser may store them, or else its Back button would lead to an error page. */
+    private static final Set<String> ANSWERS_TO_FORMS = Set.of("preview", "progress", "result", "repeated");
 
     private final Exchange exchange;
     private final String base;
@@ -55,6 +59,9 @@ final class HtmlResponse {
     }
 
     void append(int status, String template) {
+        if (ANSWERS_TO_FORMS.contains(template) && !exchange.hasStarted()) {
+            exchange.response.setHeader("Cache-Control", "private, no-cache");
+        }
         String header = exchange.hasStarted() ? "" : Templates.render("header", model);
         exchange.write(status, "text/html", PageAddress.rewriteLinks(header + Templates.render(template, model)));
     }

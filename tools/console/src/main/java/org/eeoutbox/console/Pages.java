@@ -75,6 +75,7 @@ final class Pages implements Frontend {
                 "filters",
                 BulkScope.query(
                         in.only(ConsoleRoute.FILTERS + (in.state() == EventState.PUBLISHED ? "" : " includeParked"))));
+        html.put("narrowed", BulkScope.hasFilterBesidesUntil(in));
         html.put(
                 "listQuery",
                 in.only("state id limit includeParked " + ConsoleRoute.FILTERS).query());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.function.Supplier;
 import org.eeoutbox.console.Client.Reply;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -93,6 +94,23 @@ class ActionPreviewsTest extends EmbeddedConsole {
                 .contains("would affect 1 of 1", "'billing' ignores 1 of the 1 events")
                 .contains("'Mailer' of the channel '" + Tables.MARKUP + "' is not @Idempotent")
                 .doesNotContain("'billing' of the channel");
+    }
+
+    @Test
+    void aReplayThroughABrokerNamesTheApplicationsOwnConsumersOfIt() {
+        TABLES.subscribe("incoming", "Mailer", true);
+        TABLES.sql("INSERT INTO outbox_consumer (channel, consumer, idempotent, seen_at)"
+                + " VALUES ('incoming', 'Mailer', FALSE, NOW())");
+        Supplier<String> preview = () -> OPERATOR.submit(OPERATOR.get(url(OperatorAction.REPLAY)), REASON)
+                .text();
+        assertThat(preview.get()).as("on another local channel").doesNotContain("Mailer");
+
+        TABLES.sql("UPDATE outbox_subscription SET is_local = FALSE");
+        assertThat(preview.get())
+                .contains("'Mailer' of the channel 'incoming' is not @Idempotent", "if the broker passes");
+
+        TABLES.subscribe(Tables.MARKUP, "billing", true);
+        assertThat(preview.get()).as("if the replayed channel is local").doesNotContain("Mailer");
     }
 
     @Test

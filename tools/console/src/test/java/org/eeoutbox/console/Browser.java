@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,8 +85,25 @@ final class Browser implements Visitor {
 
     private void activate(String property, String value) {
         tabTo(property, value);
+        leaveBy(() -> press(Keys.ENTER));
+    }
+
+    /** The page's own timer clicks again, since the driver would wait for the first click's answer. */
+    void doubleClick(String selector, Duration gap) {
+        leaveBy(() -> driver.executeScript("""
+                const button = document.querySelector(arguments[0]);
+                button.click();
+                setTimeout(() => button.click(), arguments[1]);
+                """, selector, gap.toMillis()));
+    }
+
+    void back() {
+        driver.navigate().back();
+    }
+
+    private void leaveBy(Runnable step) {
         driver.executeScript("window.left = true");
-        press(Keys.ENTER);
+        step.run();
         await().atMost(ServerContract.TIMEOUT)
                 .ignoreExceptionsInstanceOf(WebDriverException.class)
                 .until(() -> holds("!window.left && document.readyState === 'complete'"));

@@ -195,7 +195,7 @@ public final class CrashGuard {
                 call.method(),
                 new PermanentFailureException(
                         "The JVM died during three calls in a row of " + call.method()
-                                + " with this event, and the last one ran alone. Look for an OutOfMemoryError or a native crash, and fix that before you republish the event."));
+                                + " with this event, and the last one ran alone. Look for an OutOfMemoryError or a native crash, and fix that before you retry the event."));
     }
 
     private static UUID keyOf(Call call) {

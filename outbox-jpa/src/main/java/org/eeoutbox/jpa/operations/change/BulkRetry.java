@@ -44,8 +44,9 @@ public final class BulkRetry {
 
     public Outcome run(EventCriteria criteria) {
         if (criteria.state() != EventState.WAITING) {
-            throw new OutboxOperationException("A retry needs waiting events, but the criteria select "
-                    + criteria.state() + " ones. Republish quarantined events.");
+            throw new OutboxOperationException(
+                    "A retry needs waiting events, but the criteria select " + criteria.state()
+                            + " ones. To retry quarantined events, use retryFailed or 'outboxctl retry --failed'.");
         }
         // If a running event were due, another node would call its consumer a second time.
         EventQuery query = EventQuery.of(criteria)

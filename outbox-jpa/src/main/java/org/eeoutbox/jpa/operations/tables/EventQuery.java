@@ -15,7 +15,6 @@ import org.eeoutbox.internal.tenant.QualifiedId;
 import org.eeoutbox.jpa.jdbc.Fragment;
 import org.eeoutbox.jpa.store.Waiting;
 import org.eeoutbox.operations.EventCriteria;
-import org.eeoutbox.operations.EventInfo;
 import org.eeoutbox.operations.EventState;
 import org.eeoutbox.operations.ListedEvent;
 import org.eeoutbox.operations.Page;
@@ -85,10 +84,13 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
 
     /** Reads the page that follows a cursor, or the first one. */
     public Page<ListedEvent> page(Operator operator, Paging paging, Optional<String> from) {
+        RowOrder order = RowOrder.ofList(criteria);
         return paging.page(
-                from.map(this::after).orElse(this).readListed(operator, paging.rowsToRead()),
+                from.map(text -> after(order, new Cursor(text)))
+                        .orElse(this)
+                        .readListed(operator, order, paging.rowsToRead()),
                 Map.Entry::getValue,
-                row -> cursor(row.getKey()));
+                row -> order.cursor(row.getKey()));
     }
 
     /** Passes on all events, in pages that are not empty. No transaction is open while the action runs. */
@@ -107,7 +109,8 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
     private List<LocatedEvent> readAfter(Operator operator, List<LocatedEvent> previous) {
         int size = previous.size();
         LocatedEvent last = previous.get(size - 1);
-        EventQuery rest = after(cursor(last));
+        RowOrder order = RowOrder.ofBulk(criteria);
+        EventQuery rest = after(order, order.cursor(last));
         if (isHistory()) {
             Instant from = last.info().since();
             Duration period = Duration.between(previous.get(0).info().since(), from)
@@ -135,16 +138,20 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
     }
 
     private List<LocatedEvent> read(Operator operator, int limit) {
-        return readListed(operator, limit).stream().map(Map.Entry::getKey).toList();
+        return readListed(operator, RowOrder.ofBulk(criteria), limit).stream()
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    private List<Map.Entry<LocatedEvent, ListedEvent>> readListed(Operator operator, int limit) {
+    private List<Map.Entry<LocatedEvent, ListedEvent>> readListed(Operator operator, RowOrder order, int limit) {
         boolean byKey = criteria.id().isPresent() || criteria.aggregateId().isPresent();
         StateTable table = StateTable.of(criteria.state());
         return operator.run(criteria.isScheduled() ? "find scheduled events" : "find events", session -> {
             Fragment whole = condition.and(byConsumer(session, table.hasFailures()));
             return HistoryLookUp.runIf(
-                    isHistory() && byKey, session.sql(), sql -> session.events().listed(table, whole, order(), limit));
+                    isHistory() && byKey,
+                    session.sql(),
+                    sql -> session.events().listed(table, whole, order.columns, limit));
         });
     }
 
@@ -173,45 +180,7 @@ public record EventQuery(EventCriteria criteria, Fragment condition) {
         return criteria.state() == EventState.PUBLISHED;
     }
 
-    /** The history can have an id twice, so it is ordered by time. */
-    private String order() {
-        if (isHistory()) {
-            return "e.published_at, e.position";
-        }
-        return criteria.isScheduled() ? "e.available_at, e.id" : "e.id";
-    }
-
-    private Cursor cursor(LocatedEvent row) {
-        if (isHistory()) {
-            return Cursor.of(row.info().since(), row.position());
-        }
-        if (criteria.isScheduled()) {
-            return Cursor.of(
-                    row.info().waiting().flatMap(EventInfo.Waiting::until).orElseThrow(), row.id());
-        }
-        return Cursor.of(row.id());
-    }
-
-    private EventQuery after(String cursor) {
-        return after(new Cursor(cursor));
-    }
-
-    private EventQuery after(Cursor last) {
-        if (isHistory()) {
-            // An index on the time alone can serve the first condition.
-            return and(
-                    "e.published_at >= ? AND (e.published_at, e.position) > (?, ?)",
-                    last.time(0),
-                    last.time(0),
-                    last.number(1));
-        }
-        if (criteria.isScheduled()) {
-            return and(
-                    "(e.available_at > ? OR e.available_at = ? AND e.id > ?)",
-                    last.time(0),
-                    last.time(0),
-                    last.uuid(1));
-        }
-        return and("e.id > ?", last.uuid(0));
+    private EventQuery after(RowOrder order, Cursor last) {
+        return new EventQuery(criteria, condition.and(order.after(last)));
     }
 }

@@ -48,8 +48,7 @@ record BacklogAdvice(StatusRow row, @Nullable String busiestHere) {
                 || row.own().waits().calls() != null
                 || !row.reported().running().isEmpty();
         if (!runs && !row.isDeliveredLocally() && !row.reported().destinations().isEmpty()) {
-            return ". A relay runs. Check that it reaches the broker, and whether outbox.channel." + row.channel()
-                    + ".max-rate limits it.";
+            return ". A relay runs. Unless it catches up, see 'Backlog' in the runbook.";
         }
         if (!runs) {
             return row.isDeliveredLocally()

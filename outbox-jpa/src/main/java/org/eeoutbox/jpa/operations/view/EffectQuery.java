@@ -17,7 +17,6 @@ import org.eeoutbox.jpa.operations.tables.EventIds;
 import org.eeoutbox.jpa.operations.tables.EventQuery;
 import org.eeoutbox.jpa.operations.tables.Operator;
 import org.eeoutbox.jpa.operations.tables.Paging;
-import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
 import org.eeoutbox.jpa.store.rollout.RolloutTable;
 import org.eeoutbox.operations.EventCriteria;
 import org.eeoutbox.operations.ListedEvent;
@@ -54,15 +53,15 @@ public record EffectQuery(Operator operator) {
         if (events.isEmpty()) {
             return List.of(NO_HISTORY);
         }
-        List<Entry> repeating = operator.run(
-                "list the registered consumers", new RepeatedEffects(selected.criteria(), page)::consumers);
+        List<RepeatedEffects.Warning> repeating =
+                operator.run("list the registered consumers", new RepeatedEffects(selected.criteria(), page)::warnings);
         Map<String, Integer> ignored =
                 EventLookup.run(operator, "read the inbox", lookup -> countProcessed(lookup, events));
         List<String> notes = new ArrayList<>();
-        for (Entry consumer : repeating) {
-            notes.add(RepeatedEffects.warning(consumer));
+        for (RepeatedEffects.Warning warning : repeating) {
+            notes.add(warning.text());
             // Its keys are from a time when it was @Idempotent.
-            ignored.remove(consumer.name());
+            ignored.remove(warning.consumer());
         }
         String total = (page.next().isPresent() ? "the first " : "the ") + events.size();
         ignored.forEach((consumer, count) -> notes.add("The consumer '" + consumer + "' ignores " + count + " of "

@@ -1,7 +1,12 @@
 package org.eeoutbox.jpa.operations.view;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.eeoutbox.internal.consumer.ParkingChannel;
 import org.eeoutbox.jpa.operations.tables.Session;
 import org.eeoutbox.jpa.store.presence.ConsumerDirectory.Entry;
 import org.eeoutbox.operations.EventCriteria;
@@ -15,17 +20,42 @@ import org.eeoutbox.operations.Page;
  */
 record RepeatedEffects(EventCriteria criteria, Page<ListedEvent> first) {
 
-    List<Entry> consumers(Session session) throws SQLException {
+    record Warning(String consumer, String text) {}
+
+    List<Warning> warnings(Session session) throws SQLException {
         List<Entry> all = session.sql().unlessDenied(any -> session.consumers().ofRelays(), List.of());
-        return all.stream()
-                .filter(consumer -> !consumer.idempotent() && !isRemoved(consumer, all) && mayGetEvents(consumer))
-                .toList();
+        Map<String, Boolean> local = new HashMap<>();
+        session.consumers()
+                .subscriptions()
+                .forEach(row -> local.merge(
+                        row.subscription().channel(), row.subscription().local(), Boolean::logicalOr));
+        List<Warning> warnings = new ArrayList<>();
+        for (Entry consumer : all) {
+            if (consumer.idempotent() || isRemoved(consumer, all)) {
+                continue;
+            }
+            if (mayGetEvents(consumer, channel -> reads(consumer, channel))) {
+                warnings.add(warning(consumer, ""));
+            } else if (!local.getOrDefault(consumer.channel(), true)
+                    && mayGetEvents(consumer, channel -> hasBroker(channel, local))) {
+                // The tables do not say which topic or queue an incoming channel reads.
+                warnings.add(warning(consumer, " That applies if the broker passes these events to its channel."));
+            }
+        }
+        return warnings;
     }
 
-    static String warning(Entry consumer) {
-        return "The consumer '" + consumer.name() + "' of the channel '" + consumer.channel()
-                + "' is not @Idempotent, so its effect happens again for each event that it takes, such as a second"
-                + " invoice or mail.";
+    private static Warning warning(Entry consumer, String condition) {
+        return new Warning(
+                consumer.name(),
+                "The consumer '" + consumer.name() + "' of the channel '" + consumer.channel()
+                        + "' is not @Idempotent, so its effect happens again for each event that it takes, such as a second"
+                        + " invoice or mail." + condition);
+    }
+
+    private static boolean hasBroker(String channel, Map<String, Boolean> local) {
+        return !local.getOrDefault(channel, false)
+                && ParkingChannel.parse(channel).isEmpty();
     }
 
     /** While no consumer of a channel runs, its nodes may only be down. */
@@ -35,15 +65,15 @@ record RepeatedEffects(EventCriteria criteria, Page<ListedEvent> first) {
                         .anyMatch(other -> other.running() && other.channel().equals(consumer.channel()));
     }
 
-    private boolean mayGetEvents(Entry consumer) {
+    private boolean mayGetEvents(Entry consumer, Predicate<String> from) {
         if (first.next().isPresent()) {
-            return criteria.channel().map(channel -> reads(consumer, channel)).orElse(true)
+            return criteria.channel().map(from::test).orElse(true)
                     && criteria.consumer().map(consumer.name()::equals).orElse(true)
                     && criteria.type().map(consumer::mayTake).orElse(true);
         }
         return first.items().stream()
                 .map(ListedEvent::stored)
-                .anyMatch(event -> reads(consumer, event.aggregate().channel()) && consumer.mayTake(event.type()));
+                .anyMatch(event -> from.test(event.aggregate().channel()) && consumer.mayTake(event.type()));
     }
 
     private static boolean reads(Entry consumer, String channel) {
