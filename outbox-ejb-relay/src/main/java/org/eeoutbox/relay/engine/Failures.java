@@ -24,6 +24,7 @@ final class Failures {
             Failed.UNKNOWN_TYPE,
             Failed.WRONG_STORE,
             Failed.RETRY_AFTER,
+            Failed.RUNNING,
             Decided.CIRCUIT_OPEN_ERROR,
             Decided.FIRST_CALL_ERROR);
 

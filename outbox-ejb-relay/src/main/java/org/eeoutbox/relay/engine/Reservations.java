@@ -54,6 +54,19 @@ final class Reservations {
                 send.claimed, false, Failed.RUNNING, destination.progress(send.event), Optional.of(term), true);
     }
 
+    /** What ends the reservation of a send that was given up, if it has one. Its event would otherwise wait for the whole term. */
+    Optional<Failed> release(Send send) {
+        return enabled && send.batch.phase() != Batch.Phase.CLAIMED
+                ? Optional.of(new Failed(
+                        send.claimed,
+                        false,
+                        Failed.RUNNING,
+                        "It waits for its turn.",
+                        Optional.of(Duration.ZERO),
+                        true))
+                : Optional.empty();
+    }
+
     long untilDue(Batch batch, long now) {
         return enabled && batch.phase() != Batch.Phase.CLAIMED && batch.inFlight() > 0
                 ? batch.reservedAt + RENEWAL_NANOS - now

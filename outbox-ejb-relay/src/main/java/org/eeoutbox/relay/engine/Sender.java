@@ -288,7 +288,9 @@ final class Sender {
     }
 
     private void abort(Send send) {
-        send.batch.move(send, SendState.ABORTED);
+        ledger.reservations()
+                .release(send)
+                .ifPresentOrElse(due -> send.batch.fail(send, due), () -> send.batch.move(send, SendState.ABORTED));
         relay.listeners().tell(each -> each.aborted(send.event));
     }
 
@@ -297,7 +299,9 @@ final class Sender {
         acks++;
         brokerLatency = destination.tracksSends() ? 0 : send.nanosToAnswer();
         channel.confirmed(send.event.id());
-        if (send.claimed.isRetry()) {
+        boolean onlyReserved =
+                send.claimed.attempts() == 0 && send.claimed.errorKind().equals(Optional.of(Failed.RUNNING));
+        if (send.claimed.isRetry() && !onlyReserved) {
             relay.listeners().tell(each -> each.recovered(send.event));
         }
         if (send.claimed.isReplay()) {

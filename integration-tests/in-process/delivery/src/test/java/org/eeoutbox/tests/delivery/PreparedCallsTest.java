@@ -171,6 +171,28 @@ class PreparedCallsTest {
     }
 
     @Test
+    void anEventThatIsWithdrawnAfterItsClaimHasEndedLosesItsReservation(TestOutbox outbox) {
+        String reserved = "SELECT CAST(available_at AS VARCHAR) FROM outbox_waiting WHERE error_kind = 'running'";
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        whileTheNextIsPrepared(next -> {
+            eventually().until(() -> Effects.strings(reserved).size() > 1);
+            String earliest =
+                    Effects.strings(reserved + " ORDER BY available_at").getFirst();
+            nodes.advance(Duration.ofMillis(200));
+            eventually()
+                    .until(() -> !Effects.strings(reserved + " AND available_at < '" + earliest + "'")
+                            .isEmpty());
+            released.complete(true);
+        });
+
+        outbox.inTransaction(() -> names(EVENTS).forEach(name -> events.fire(new PreparedCalls.Fired(name, name))));
+
+        awaitTakings(EVENTS);
+        assertThat(released).isCompleted();
+        assertThat(CALLED).hasSize(EVENTS).doesNotHaveDuplicates();
+    }
+
+    @Test
     void aPauseDuringTheWaitParksThePreparedEvent() throws Exception {
         Recipient till = (Recipient) ReflectionSupport.invokeMethod(
                 DeliveryEngine.class.getDeclaredMethod("recipient", String.class, String.class),
