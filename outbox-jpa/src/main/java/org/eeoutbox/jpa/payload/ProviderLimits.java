@@ -33,8 +33,8 @@ public final class ProviderLimits {
     private static Optional<String> whyUnreadable(Parts.Part part) {
         Class<?> type = part.raw();
         if (ReadProblems.hasVariableComponent(type) && !reads("{\"part\":{\"value\":1}}", Probe.class)) {
-            return Optional.of("this version of it reads no record component whose type is a type variable. Declare the"
-                    + " value's own type, or add outbox-jackson.");
+            return Optional.of("this version of it reads no record component whose type is a type variable. Use a"
+                    + " record without type parameters, or add outbox-jackson.");
         }
         if (part.type() instanceof ParameterizedType map
                 && Map.class.isAssignableFrom(type)
