@@ -84,7 +84,7 @@ final class JmsReceiver implements BrokerReceiver<ReceivedMessage>, ReceiveTrans
 
     /** Runs an action once {@link #drainForStop} has completed. */
     void afterLastTransaction(Runnable action) {
-        var unused = drained.thenRun(action);
+        var _ = drained.thenRun(action);
     }
 
     /** Drains for a subscriber that has not done so, such as one of Reactive Messaging. */

@@ -203,16 +203,14 @@ final class GraphWalk {
     }
 
     private static Collection<?> elements(Object value) {
-        if (value instanceof Collection<?> collection) {
-            return collection;
-        } else if (value instanceof Map<?, ?> map) {
-            return map.values();
-        } else if (value instanceof Object[] array) {
-            return Arrays.asList(array);
-        } else if (value instanceof Map.Entry<?, ?> entry) {
-            return Arrays.asList(entry.getKey(), entry.getValue());
-        }
-        return value instanceof Optional<?> optional ? optional.stream().toList() : List.of();
+        return switch (value) {
+            case Collection<?> collection -> collection;
+            case Map<?, ?> map -> map.values();
+            case Object[] array -> Arrays.asList(array);
+            case Map.Entry<?, ?> entry -> Arrays.asList(entry.getKey(), entry.getValue());
+            case Optional<?> optional -> optional.stream().toList();
+            default -> List.of();
+        };
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.eeoutbox.jpa.payload;
 
+import static java.util.Objects.requireNonNullElse;
+
 import jakarta.json.bind.annotation.JsonbProperty;
 import jakarta.json.bind.annotation.JsonbTransient;
 import jakarta.json.bind.annotation.JsonbVisibility;
@@ -170,6 +172,11 @@ final class JsonbClass {
         }
         if (property.isRead()) {
             read.putIfAbsent(property.setterName(), property);
+        }
+        String unpaired = property.unpairedName();
+        if (unpaired != null) {
+            property.readType = requireNonNullElse(property.readType, property.type());
+            read.putIfAbsent(unpaired, property);
         }
         if (property.parameter != null || (field != null && type.isRecord())) {
             property.readType =

@@ -80,12 +80,25 @@ final class Property {
 
     /** The name by which JSON-B calls the setter, or sets the field. */
     String setterName() {
+        String bean = setter == null ? beanName() : beanName(setter);
         return renamed(
-                beanName(),
-                Stream.of(pairedField(), setter)
+                bean,
+                Stream.of(bean.equals(name) ? field : null, setter)
                         .flatMap(Stream::ofNullable)
                         .flatMap(member -> Stream.of(member.getAnnotations()))
                         .toList());
+    }
+
+    /** The name by which JSON-B sets a public field that it does not pair with the accessors; null if there is no such field. */
+    @Nullable
+    String unpairedName() {
+        return field != null
+                        && pairedField() == null
+                        && Modifier.isPublic(field.getModifiers())
+                        && !isFinal()
+                        && !isTransient()
+                ? renamed(name, List.of(field.getAnnotations()))
+                : null;
     }
 
     private static String renamed(String name, List<Annotation> annotations) {

@@ -199,17 +199,18 @@ final class ReadBack {
         }
     }
 
-    /** A value without an {@code equals} of its own, such as an {@code AtomicLong}, gives no evidence. */
     private static boolean isSameValue(Object fired, Object copy) {
-        if (fired instanceof BigDecimal one && copy instanceof BigDecimal other) {
-            return one.compareTo(other) == 0;
-        } else if (fired instanceof OffsetDateTime one && copy instanceof OffsetDateTime other) {
-            return one.isEqual(other);
-        } else if (fired instanceof ZonedDateTime one && copy instanceof ZonedDateTime other) {
-            return one.isEqual(other);
-        } else if (fired instanceof Calendar one && copy instanceof Calendar other) {
-            return one.compareTo(other) == 0;
-        }
+        return switch (fired) {
+            case BigDecimal one when copy instanceof BigDecimal other -> one.compareTo(other) == 0;
+            case OffsetDateTime one when copy instanceof OffsetDateTime other -> one.isEqual(other);
+            case ZonedDateTime one when copy instanceof ZonedDateTime other -> one.isEqual(other);
+            case Calendar one when copy instanceof Calendar other -> one.compareTo(other) == 0;
+            default -> mayBeEqual(fired, copy);
+        };
+    }
+
+    /** A value without an {@code equals} of its own, such as an {@code AtomicLong}, gives no evidence. */
+    private static boolean mayBeEqual(Object fired, Object copy) {
         try {
             Class<?> owner = fired.getClass().getMethod("equals", Object.class).getDeclaringClass();
             // URL.equals resolves host names.

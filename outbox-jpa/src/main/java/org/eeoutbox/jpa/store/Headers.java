@@ -1,10 +1,7 @@
 package org.eeoutbox.jpa.store;
 
-import jakarta.json.Json;
-import jakarta.json.JsonBuilderFactory;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
-import jakarta.json.JsonReaderFactory;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.io.StringReader;
@@ -15,16 +12,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.eeoutbox.OutboxStoreException;
+import org.eeoutbox.internal.payload.JsonProviders;
 import org.eeoutbox.jpa.jdbc.Sql;
 
 /** The headers of an event as one column: a JSON object of strings, or nothing. */
 public final class Headers {
-
-    /** {@code Json}'s static methods search the class path for a provider at every call. */
-    private static final class Factories {
-        static final JsonBuilderFactory BUILDERS = Json.createBuilderFactory(Map.of());
-        static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
-    }
 
     private Headers() {}
 
@@ -38,7 +30,7 @@ public final class Headers {
         if (headers.isEmpty()) {
             return null;
         }
-        JsonObjectBuilder json = Factories.BUILDERS.createObjectBuilder();
+        JsonObjectBuilder json = JsonProviders.jsonp().createObjectBuilder();
         headers.forEach(json::add);
         return json.build().toString();
     }
@@ -91,7 +83,7 @@ public final class Headers {
         if (column == null) {
             return headers;
         }
-        try (JsonReader reader = Factories.READERS.createReader(new StringReader(column))) {
+        try (JsonReader reader = JsonProviders.reader(new StringReader(column))) {
             for (Map.Entry<String, JsonValue> header : reader.readObject().entrySet()) {
                 headers.put(header.getKey(), ((JsonString) header.getValue()).getString());
             }

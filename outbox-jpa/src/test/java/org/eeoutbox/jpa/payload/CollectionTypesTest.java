@@ -48,6 +48,7 @@ public class CollectionTypesTest {
 
     public record Concurrent(ConcurrentMap<String, Integer> counts) {}
 
+    @SuppressWarnings("UnusedTypeParameter") // It only tells the ids of different entities apart.
     public record Id<T>(long value) {}
 
     public record Reference<T>(Id<T> id) {}

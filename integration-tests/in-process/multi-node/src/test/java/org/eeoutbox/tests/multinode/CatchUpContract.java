@@ -579,10 +579,10 @@ abstract class CatchUpContract extends Releases {
         assertThat(paste(preview + " --output json")).contains("\"overtaken\":3");
     }
 
-    /** The format depends on whether a relay has recorded the consumer's parking channel in outbox_rollout. */
+    /** Release 14 stores format 2 if no relay has recorded the consumer's parking channel in outbox_rollout. */
     @ParameterizedTest
-    @CsvSource({"true, 2", "false, 3"})
-    void requestsKeepTheirOrderInEitherFormat(boolean unrecorded, String format) throws SQLException {
+    @CsvSource({"true, 2", "true, 3", "false, 3"})
+    void requestsKeepTheirOrderInEitherFormat(boolean unrecorded, int format) throws SQLException {
         useBroker(Source.LOOPBACK);
         miss(history("a"));
         stop(deployLedger());
@@ -591,7 +591,8 @@ abstract class CatchUpContract extends Releases {
         }
 
         catchUp("ledger");
-        assertThat(database.strings("SELECT format FROM outbox_waiting")).containsOnly(format);
+        assertThat(database.strings("SELECT format FROM outbox_waiting")).containsOnly("3");
+        database.execute("UPDATE outbox_waiting SET format = " + format);
 
         failOnce("a1");
         deploy(shop(Ledger.class));
@@ -612,6 +613,11 @@ abstract class CatchUpContract extends Releases {
         Class<?> printer = name.equals("printer")
                 ? ReleaseContract.Renamed.Printer.class
                 : ReleaseContract.IdempotentPrinter.class;
+        if (oldNodeRuns && name.equals("printer")) {
+            assertThatThrownBy(() -> deploy(Placed.class, printer, Mailer.class))
+                    .hasMessageContaining("stop the old nodes");
+            stop(old);
+        }
         deploy(Placed.class, printer, Mailer.class).check();
         deploy(Placed.class, printer, Mailer.class).check();
 
