@@ -31,7 +31,8 @@ public final class RecordCommand implements Subcommand {
         latency("--only outbox,gruelbox,modulith,debezium --tables latency,rest" + JSON),
         far("--distance 1ms --only outbox,gruelbox,debezium --tables drain,latency" + JSON),
         application("--tables capture,deployment" + JSON),
-        consumers("consumers --tables defaults,local,batches,namastack --record");
+        consumers("consumers --tables defaults,local,batches,namastack --record"),
+        farConsumers("consumers --tables defaults --distance 1ms --record");
 
         private final String command;
 
