@@ -87,7 +87,7 @@ class PreparedCallsTest {
     void start() {
         Stream.of(DECODED, CALLED).forEach(List::clear);
         OVERLAPS.set(0);
-        Effects.create();
+        SickConsumers.begin();
         Effects.update("INSERT INTO Takings (id, orders) VALUES ('today', 0)");
         nodes = new Nodes(beans);
         nodes.freezeConsumersClock();
@@ -98,6 +98,7 @@ class PreparedCallsTest {
     @AfterEach
     void stop() {
         nodes.close();
+        SickConsumers.end();
         assertThat(OVERLAPS).hasValue(0);
     }
 
@@ -188,6 +189,9 @@ class PreparedCallsTest {
         outbox.inTransaction(() -> names(EVENTS).forEach(name -> events.fire(new PreparedCalls.Fired(name, name))));
 
         awaitTakings(EVENTS);
+        eventually()
+                .until(() -> Effects.strings("SELECT id FROM outbox_waiting").isEmpty());
+        assertThat(SickConsumers.log("OUTBOX-362")).as("recoveries").isEmpty();
         assertThat(released).isCompleted();
         assertThat(CALLED).hasSize(EVENTS).doesNotHaveDuplicates();
     }
