@@ -323,7 +323,7 @@ abstract class IncidentContract extends MissedEventsContract {
                     .hasMessageContaining("cannot be discarded");
         }
         assertThatThrownBy(() -> operations.retry(EventCriteria.in(EventState.QUARANTINED), WHY))
-                .hasMessageContaining("Republish");
+                .hasMessageContaining("use retryFailed");
     }
 
     @Test
