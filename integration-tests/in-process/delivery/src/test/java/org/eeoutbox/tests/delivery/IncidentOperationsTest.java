@@ -46,7 +46,7 @@ class IncidentOperationsTest extends SickConsumerCase {
         fire("orders", A, 1);
         assertDrained(A, 1);
         if (channel.equals("orders")) {
-            outbox.operations().pause(channel, WHY);
+            pauseOrders();
         } else {
             goDown();
         }
@@ -66,6 +66,12 @@ class IncidentOperationsTest extends SickConsumerCase {
         outbox.operations().resume(channel, WHY);
         fire("orders", A, 6);
         return notes;
+    }
+
+    /** A claim that has locked its shard before the pause would still read an event that is fired after it. */
+    private void pauseOrders() {
+        outbox.operations().pause("orders", WHY);
+        Effects.strings("SELECT shard FROM outbox_shard WHERE channel = 'orders' FOR UPDATE");
     }
 
     private static void goDown() {
@@ -104,7 +110,7 @@ class IncidentOperationsTest extends SickConsumerCase {
         nodes.start();
         fire("orders", A, 1);
         assertDrained(A, 1);
-        outbox.operations().pause("orders", WHY);
+        pauseOrders();
         fire("orders", A, 2);
         EventCriteria wrong = ALL.channel("orders").includeParked();
         DiscardReport preview = outbox.operations().discardUnpublished(wrong, WHY.asDryRun(), step -> {});
