@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 @NullMarked
-@Tag("smoke")
 class GlassFishHealthIT {
 
     /** A guard that misses a name would warn with OUTBOX-174. */
