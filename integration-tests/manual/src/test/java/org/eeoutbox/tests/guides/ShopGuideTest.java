@@ -151,7 +151,8 @@ class ShopGuideTest {
         Output.assertThrown(TESTING.block("text", "If the test expects"), project::runTests);
 
         Project renamed = exportingShop().edit("OrderCancelled", "reason", "cause");
-        Output.assertThrown(inFolder(TESTING.block("text", "breaks its contract")), renamed::runTests);
+        Output.assertThrown(
+                "- In version 1 of 'order.cancelled', 'reason' is gone and 'cause' is new. …", renamed::runTests);
     }
 
     @Test
