@@ -36,10 +36,11 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
         stampForms();
         lookUpEvent(in);
         nameConsumers(in);
-        html.finish(200, action == OperatorAction.REPAIR && isRefused(in.id()) ? "unrepairable" : "action");
+        boolean tried = action == OperatorAction.REPAIR || action == OperatorAction.DISCARD;
+        html.finish(200, tried && isRefused(in.id()) ? "refused" : "action");
     }
 
-    /** Tries the repair of a pending event as a dry run, so that the operator does not edit it in vain. */
+    /** Tries the repair or discard of a pending event as a dry run, so that the operator does not fill in a form in vain. */
     private boolean isRefused(UUID id) {
         if (backend.operations
                 .show(id)
@@ -47,8 +48,10 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                 .isEmpty()) {
             return false;
         }
-        Outcome trial = backend.operations.repair(
-                id, Repair.tombstone(), Intent.because("Trial").asDryRun());
+        Intent dryRun = Intent.because("Trial").asDryRun();
+        Outcome trial = action == OperatorAction.REPAIR
+                ? backend.operations.repair(id, Repair.tombstone(), dryRun)
+                : backend.operations.discard(id, dryRun);
         html.put("explanation", trial.explanation());
         return !trial.done();
     }
@@ -57,13 +60,17 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
     void submit(Parameters sent, Optional<String> formId) {
         Parameters given = ofRow(sent);
         describe(given);
-        Optional<SubmittedForm> form = formId.filter(id -> !given.flag("dryRun") && !action.isRepeatable())
+        Optional<SubmittedForm> form = formId.filter(id -> !given.flag("dryRun") && action != OperatorAction.REVEAL)
                 .map(id -> new SubmittedForm(action.path() + "/" + id));
+        boolean resumed = false;
         try {
             Instant now = stampForms();
-            if (showsEarlierRun(form)) {
+            if (action.isResumable()) {
+                resumed = earlierRun(form).isPresent();
+            } else if (showsEarlierRun(form)) {
                 return;
             }
+            html.put("resumed", resumed);
             boolean preview = given.flag("dryRun");
             Parameters in = preview && action.isBulk() ? until(now, given) : given;
             describe(in);
@@ -77,7 +84,7 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                 html.putAll(progress);
                 html.append(200, "progress");
             });
-            Record result = form.map(each -> each.run(work)).orElseGet(work);
+            Record result = resumed || form.isEmpty() ? work.get() : form.get().run(work);
             if (result instanceof Actions.Progress bulk && bulk.done() == 0 && showsEarlierRun(form)) {
                 return;
             }
@@ -88,7 +95,7 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
                 html.finish(200, !preview ? "result" : action == OperatorAction.REPAIR ? "diff" : "preview");
             }
         } catch (RuntimeException e) {
-            if (wasOvertaken(form, e)) {
+            if (!resumed && wasOvertaken(form, e)) {
                 return;
             }
             HttpError error = HttpError.of(e);
@@ -97,10 +104,15 @@ record ActionPages(Backend backend, HtmlResponse html, OperatorAction action) {
         }
     }
 
+    private Optional<AuditEntry> earlierRun(Optional<SubmittedForm> form) {
+        return form.flatMap(each -> each.earlierRun(backend.inspection));
+    }
+
     private boolean showsEarlierRun(Optional<SubmittedForm> form) {
-        Optional<AuditEntry> earlier = form.flatMap(each -> each.earlierRun(backend.inspection));
+        Optional<AuditEntry> earlier = earlierRun(form);
         earlier.ifPresent(entry -> {
             html.put("actions", List.of(entry));
+            html.put("inSteps", action.isBulk() || action == OperatorAction.ERASE);
             html.finish(200, "repeated");
         });
         return earlier.isPresent();

@@ -12,8 +12,8 @@ final class HtmlResponse {
 
     private static final String RELEASE = Release.name();
 
-    /** These show no payload. The browser may store them, or else its Back button would lead to an error page. */
-    private static final Set<String> ANSWERS_TO_FORMS = Set.of("preview", "progress", "result", "repeated");
+    /** These show no payload. The browser may store them, or else its Back button would lead to an error page, or to a form with a new id. */
+    private static final Set<String> STEPS_OF_ACTIONS = Set.of("action", "preview", "progress", "result", "repeated");
 
     private final Exchange exchange;
     private final String base;
@@ -59,7 +59,7 @@ final class HtmlResponse {
     }
 
     void append(int status, String template) {
-        if (ANSWERS_TO_FORMS.contains(template) && !exchange.hasStarted()) {
+        if (STEPS_OF_ACTIONS.contains(template) && !exchange.hasStarted()) {
             exchange.response.setHeader("Cache-Control", "private, no-cache");
         }
         String header = exchange.hasStarted() ? "" : Templates.render("header", model);

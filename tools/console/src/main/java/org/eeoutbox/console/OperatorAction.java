@@ -110,9 +110,9 @@ enum OperatorAction implements ConsoleRoute {
         return isBulk() || this == ERASE || this == ERASE_EVENT || this == REPROCESS || this == PAUSE_CONSUMER;
     }
 
-    /** Whether a form may run twice. A reveal changes nothing, and the others match only what was quarantined or fired before their preview. */
-    boolean isRepeatable() {
-        return this == REVEAL || changesQuarantined() || this == DISCARD_UNPUBLISHED;
+    /** Whether a reload does what is left of the action. These match only what was quarantined or fired before their preview. */
+    boolean isResumable() {
+        return changesQuarantined() || this == DISCARD_UNPUBLISHED;
     }
 
     boolean isIrreversible() {

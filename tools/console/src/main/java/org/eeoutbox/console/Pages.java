@@ -75,7 +75,9 @@ final class Pages implements Frontend {
                 "filters",
                 BulkScope.query(
                         in.only(ConsoleRoute.FILTERS + (in.state() == EventState.PUBLISHED ? "" : " includeParked"))));
-        html.put("narrowed", BulkScope.hasFilterBesidesUntil(in));
+        html.put(
+                "discardable",
+                BulkScope.hasFilterBesidesUntil(in) && in.optional("errorKind").isEmpty());
         html.put(
                 "listQuery",
                 in.only("state id limit includeParked " + ConsoleRoute.FILTERS).query());

@@ -50,6 +50,34 @@ class BrowserHabitsIT extends EmbeddedConsole {
     }
 
     @Test
+    void aDoubleClickDoesNotSayThatNothingWasDiscarded() {
+        for (int millis = 0; millis < 100; millis += 20) {
+            TABLES.reset();
+            browser.open(BASE.resolve("discard-all?all=true"));
+            browser.type("reason", "OPS-1");
+            browser.activate("Preview");
+
+            browser.doubleClick("main form button.danger", Duration.ofMillis(millis));
+
+            assertThat(browser.text("main")).containsAnyOf("Finished: 1 of 1", "has already run");
+            assertThat(TABLES.audited()).containsExactly("discard");
+        }
+    }
+
+    @Test
+    void backLeadsToTheSameForm() {
+        browser.open(BASE.resolve("pause?channel=orders"));
+        browser.type("reason", "OPS-1");
+        browser.activate("Pause");
+
+        browser.back();
+        browser.activate("Pause");
+
+        assertThat(browser.text("main")).contains("has already run");
+        assertThat(TABLES.audited()).containsExactly("pause");
+    }
+
+    @Test
     void theCountsOfParkedEventsFitAPhone() {
         TABLES.park("orders@billing", "1");
         browser.resize(390, 780);

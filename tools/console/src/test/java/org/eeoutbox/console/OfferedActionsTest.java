@@ -2,6 +2,7 @@ package org.eeoutbox.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.eeoutbox.console.Client.Reply;
 import org.jsoup.nodes.Document;
@@ -21,6 +22,49 @@ class OfferedActionsTest extends EmbeddedConsole {
         assertThat(OPERATOR.get("events?state=waiting").text()).doesNotContain("Discard unpublished");
         assertThat(OPERATOR.get("events?state=waiting&until=2999-01-01").text()).doesNotContain("Discard unpublished");
         assertThat(OPERATOR.get("events?state=waiting&" + CHANNEL).text()).contains("Discard unpublished");
+    }
+
+    @Test
+    void unpublishedEventsAreNotDiscardedByTheirErrorKind() {
+        TABLES.sql("UPDATE outbox_waiting SET error_kind = 'IOException'");
+
+        Reply list = OPERATOR.get("events?state=waiting&errorKind=IOException&" + CHANNEL);
+
+        assertThat(list.text()).contains("Retry all matches now").doesNotContain("Discard unpublished");
+    }
+
+    @Test
+    void anEmptyListHasNoActions() {
+        for (String state : new String[] {"quarantined", "waiting", "pending", "published"}) {
+            assertThat(OPERATOR.get("events?type=absent&state=" + state).html().select("main .actions a"))
+                    .as(state)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aDiscardThatWouldBeRefusedSaysSoBeforeTheReason() {
+        TABLES.addPendingSuccessors(2);
+        String last =
+                TABLES.sql("SELECT id FROM outbox_event ORDER BY sequence").getLast();
+
+        Document refusal = OPERATOR.get("discard?id=" + last).html();
+
+        assertThat(refusal.select("main .notice.warn")).hasSize(1);
+        assertThat(refusal.select("[name=reason], a:contains(Pause the channel)"))
+                .isEmpty();
+        assertThat(TABLES.audited()).isEmpty();
+        assertThat(TABLES.sql("SELECT id FROM outbox_event")).hasSize(2);
+    }
+
+    @Test
+    void anErasedEventCannotBeErasedAgain() {
+        Reply preview = OPERATOR.submit(OPERATOR.get("erase-event?id=" + Tables.PUBLISHED), REASON);
+        OPERATOR.submit(preview, REASON);
+
+        assertThat(OPERATOR.submit(preview, REASON).text())
+                .contains("has already run")
+                .doesNotContain("Start again");
     }
 
     @Test
@@ -62,7 +106,8 @@ class OfferedActionsTest extends EmbeddedConsole {
     void aScheduledEventShowsItsDueTimeWhereverItIsListed() {
         TABLES.schedule("2999-01-02 03:04:05Z");
 
-        for (String page : new String[] {"events?state=waiting", "aggregate?" + AGGREGATE}) {
+        for (String page :
+                List.of("events?state=waiting", "aggregate?" + AGGREGATE, "timeline?" + AGGREGATE + "&" + CHANNEL)) {
             assertThat(VIEWER.get(page).html().select(".due").eachText())
                     .as(page)
                     .containsExactly("due 2999-01-02 03:04:05");

@@ -94,8 +94,7 @@ class ReloadTest extends EmbeddedConsole {
         Reply reloaded = OPERATOR.submit(form, fields);
 
         assertThat(reloaded.status()).isEqualTo(200);
-        assertThat(reloaded.text())
-                .containsAnyOf(REPEATED, "Nothing done: 0 of 0", "Nothing done: 0 of 1 matching events. 1 skipped");
+        assertThat(reloaded.text()).contains(REPEATED);
         assertThat(TABLES.audited()).isEqualTo(audited);
         assertThat(deliver()).isEmpty();
         assertThat(TABLES.sql("SELECT id FROM outbox_quarantine WHERE sequence IS NULL"))
@@ -126,15 +125,26 @@ class ReloadTest extends EmbeddedConsole {
         }
 
         assertThat(pages).extracting(Reply::status).containsOnly(200);
-        if (action.isRepeatable()) {
+        assertThat(pages)
+                .filteredOn(page -> page.html().selectFirst(".notice.ok") != null)
+                .hasSize(1);
+        assertThat(pages).filteredOn(page -> page.text().contains(REPEATED)).hasSize(1);
+        if (action.isResumable()) {
             assertThat(TABLES.sql("SELECT event_id FROM outbox_audit WHERE done"))
                     .isNotEmpty()
                     .doesNotHaveDuplicates();
-        } else {
-            assertThat(pages)
-                    .filteredOn(page -> page.html().selectFirst(".notice.ok") != null)
-                    .hasSize(1);
         }
+    }
+
+    @Test
+    void aReloadFinishesAnInterruptedDiscardAndSaysThatItDidOnlyTheRest() {
+        Reply form = lastForm("discard-all?all=true", REASON);
+        assertThat(OPERATOR.submit(form, REASON).text()).doesNotContain("submitted before");
+        TABLES.quarantineUnordered(2);
+        TABLES.sql("UPDATE outbox_quarantine SET quarantined_at = '2020-01-01T00:00:00Z'");
+
+        assertThat(OPERATOR.submit(form, REASON).text()).contains("Finished: 2 of 2", "submitted before");
+        assertThat(TABLES.sql("SELECT id FROM outbox_quarantine")).isEmpty();
     }
 
     @Test
