@@ -310,7 +310,7 @@ class RunbookIT {
 
     @Test
     @DisplayName("A consumer keeps asking to wait")
-    void aReleaseEndsARequestedWait() throws SQLException {
+    void aRetryEndsARequestedWait() throws SQLException {
         leaveOutTheConsumer();
         shop.requestedWait = Duration.ofHours(1);
         UUID waiting = shop.fire("4711", "{}");
@@ -321,7 +321,8 @@ class RunbookIT {
         assertThat(shop.published()).isEmpty();
 
         shop.requestedWait = Duration.ZERO;
-        run("release");
+        placeholders.put("ID", waiting);
+        run("retry");
         shop.drain();
 
         assertThat(shop.published()).containsExactly(waiting, successor);
