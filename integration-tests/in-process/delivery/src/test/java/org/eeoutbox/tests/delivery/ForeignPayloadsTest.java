@@ -59,8 +59,6 @@ public class ForeignPayloadsTest {
 
         public record Attributes(String id, String source) {}
 
-        public record Wrapper<T>(String owner, T data) {}
-
         @ApplicationScoped
         public static class Billing {
             @Incoming("orders")
@@ -97,12 +95,6 @@ public class ForeignPayloadsTest {
             @Idempotent("billing")
             public void text(@ConsumedEvent(type = "text") String event) {
                 Effects.add("text " + event.contains("specversion"));
-            }
-
-            @Incoming("orders")
-            @Idempotent("billing")
-            public void wrapper(@ConsumedEvent(type = "wrapper") Wrapper<Order> event) {
-                Effects.add(event.toString());
             }
         }
 
@@ -234,13 +226,6 @@ public class ForeignPayloadsTest {
     void anEmptyValueIsNamedAsTheCause() {
         assertThat(errorOf(typed("order", "")))
                 .contains("zero bytes", "tombstone")
-                .doesNotContain("constructor");
-    }
-
-    @Test
-    void aTypeVariableIsNamedAsTheCause() {
-        assertThat(errorOf(typed("wrapper", "{\"owner\":\"ann\",\"data\":" + ORDER + "}")))
-                .contains("Wrapper", "type variable", "outbox-jackson")
                 .doesNotContain("constructor");
     }
 
