@@ -6,6 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
+import java.io.Serializable;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -37,7 +38,10 @@ import org.eeoutbox.jpa.inbox.transport.EventAttributes;
 @Idempotent("")
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_AFTER + 100)
-public class IdempotentInterceptor {
+@SuppressWarnings("serial") // Unless it is Serializable, Payara generates a subclass and logs a warning.
+public class IdempotentInterceptor implements Serializable {
+
+    private static final long serialVersionUID = 1L;
 
     @Inject
     private Inbox inbox;

@@ -7,6 +7,7 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
+import java.io.Serializable;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eeoutbox.Idempotent;
@@ -28,8 +29,10 @@ import org.jspecify.annotations.Nullable;
 @Idempotent("")
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 100)
-@SuppressWarnings("NullAway.Init") // CDI sets the fields.
-public class TenantInterceptor {
+@SuppressWarnings({"serial", "NullAway.Init"}) // CDI sets the fields.
+public class TenantInterceptor implements Serializable {
+
+    private static final long serialVersionUID = 1L;
 
     @Inject
     private EventTenants tenants;
@@ -46,7 +49,7 @@ public class TenantInterceptor {
     @Inject
     private Instance<RequestContextController> requests;
 
-    /** For CDI, and for the subclass that Payara generates for an EJB's interceptor. */
+    /** For CDI. */
     public TenantInterceptor() {}
 
     /**

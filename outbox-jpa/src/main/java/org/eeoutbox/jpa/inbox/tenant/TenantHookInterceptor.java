@@ -75,7 +75,7 @@ public abstract class TenantHookInterceptor implements Serializable {
     public static class Ejb extends TenantHookInterceptor {
         private static final long serialVersionUID = 1L;
 
-        /** For CDI, and for the subclass that Payara generates. */
+        /** For CDI. */
         public Ejb() {}
     }
 
