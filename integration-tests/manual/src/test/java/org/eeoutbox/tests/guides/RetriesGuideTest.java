@@ -23,7 +23,7 @@ class RetriesGuideTest {
         return new Project()
                 .java(PAGE.java("class Mailer"))
                 .java(Tutorial.FAKE_MAIL_PROVIDER)
-                .properties(new Guide("guide/05-failures.md").properties("The mailer tries"));
+                .properties(Guide.quote("guide/05-failures.md", "properties", "The mailer tries"));
     }
 
     @Test

@@ -102,7 +102,7 @@ class TestingGuideTest {
     void theSamplesPass() throws Exception {
         Output output = new Project()
                 .java(Guide.quote("topics/retries.md", "java", "class Mailer"))
-                .properties(Guide.quote("topics/retries.md", "properties", "The mailer tries"))
+                .properties(Guide.quote("guide/05-failures.md", "properties", "The mailer tries"))
                 .java("""
                         @ApplicationScoped
                         public class HttpMailProvider implements Mailer.MailProvider {
