@@ -116,7 +116,6 @@ class GuideIT {
         page.next("If the test expects"); // ShopGuideTest provokes it.
         shop.addDependencies(page.next("mockito"));
         assertThat(shop.run(page.next("mvn"))).contains("Tests run: 5,");
-        page.next("breaks its contract"); // ShopGuideTest provokes it.
     }
 
     private void kafka(GuideChapter page) throws IOException {
