@@ -151,8 +151,10 @@ class ShopGuideTest {
         Output.assertThrown(TESTING.block("text", "If the test expects"), project::runTests);
 
         Project renamed = exportingShop().edit("OrderCancelled", "reason", "cause");
-        Output.assertThrown(
-                "- In version 1 of 'order.cancelled', 'reason' is gone and 'cause' is new. …", renamed::runTests);
+        Output.assertThrown(inFolder("""
+                The application breaks its contract, outbox-contract.json:
+                - In version 1 of 'order.cancelled', 'reason' is gone and 'cause' is new. A consumer would stall on events, or misread them if it cannot detect the change. Undo the change, or raise the version to 2 and give the consumers an Upcaster from version 1.
+                """), renamed::runTests);
     }
 
     @Test
