@@ -110,7 +110,7 @@ class ReleaseTableIT {
         Map<Rule, String> broken;
         try {
             broken = ReleaseTrial.play(release, site);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             e.printStackTrace(System.out);
             fail(release + ": " + e);
             return;

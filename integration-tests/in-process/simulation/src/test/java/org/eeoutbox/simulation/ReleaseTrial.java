@@ -212,7 +212,7 @@ final class ReleaseTrial {
 
     /** Lets time pass, and checks the rules that hold without an operator. */
     private OnCall judge() {
-        boolean failing = !mended.get() && cluster.nodes().contains(faulty);
+        boolean failing = !mended.get() && faulty != null && cluster.nodes().contains(faulty);
         for (int hours = failing ? HOURS_OF_FAILURE : 1; hours > 0; hours--) {
             cluster.skipHour();
         }
