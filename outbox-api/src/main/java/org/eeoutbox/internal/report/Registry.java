@@ -220,13 +220,20 @@ public final class Registry {
             List<DescribedConsumer> theirs =
                     there.stream().filter(each -> each.takesSomeOf(type)).toList();
             Optional<DescribedConsumer> gone = DescribedConsumer.onlyIn(theirs, ours).stream()
-                    .filter(each -> !isKept(each.ownChannel()))
+                    .filter(each -> !(isKept(each.ownChannel()) && hasRunApartFrom(starting, other)))
                     .findFirst();
             if (gone.isPresent() && DescribedConsumer.onlyIn(ours, theirs).contains(own)) {
                 return gone;
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether a node has an established consumer that the other lacks, as a second application with the same name has. */
+    private boolean hasRunApartFrom(NodeDescription starting, NodeDescription other) {
+        return starting.consumers().stream()
+                .map(DescribedConsumer::ownChannel)
+                .anyMatch(each -> subscribed.contains(each) && other.find(each).isEmpty());
     }
 
     /** A consumer of the other node with the same name and some of the same events, but with other code. */

@@ -108,6 +108,10 @@ class RegistryTest {
             the old nodes have stopped        | shop post            | shop mail -stopped            |      | ''
             a rollback or a restart           | shop post            | shop post -stopped; shop mail |      | ''
             a web adds one beside its worker  | shop bill post       | shop bill -stopped; shop mail | mail | ''
+            the two also share a jar          | shop log bill post   | shop log bill -stopped; shop log mail | mail | ''
+            that web has another channel      | shop pay@bill post   | shop pay@bill -stopped; shop mail | mail | ''
+            a worker renames a kept consumer  | shop post            | /web bill; shop mail          | mail | post/mail
+            a former canary is renamed        | shop bill post       | shop bill -stopped; shop bill mail | mail | post/mail
             another deployment's name         | web post             | worker mail                   |      | ''
             another source                    | /web post            | /worker mail                  |      | ''
             the other could not register      | shop post            | shop mail -unsubscribed       |      | ''
