@@ -249,14 +249,14 @@ class ConsumerRunbookIT extends Releases {
 
     @Test
     @DisplayName("A consumer keeps asking to wait")
-    void aReleaseEndsTheWait() throws SQLException {
+    void aRetryEndsTheWait() throws SQLException {
         start();
         publish("4711", ASKS_TO_WAIT);
         awaitBackOff();
 
         assertThat(run("find")).contains("retry-after");
         fixBilling();
-        run("release");
+        run("retry");
         assertThat(effects("billing")).containsExactly("billing 429");
     }
 
