@@ -334,14 +334,15 @@ class StatusAdviceIT extends Releases {
     }
 
     /**
-     * WrongStoreIT, SharedGroupIT and StatusFromReportsContract follow the advice for the first three. No release writes a newer format yet,
-     * and the other three advise nothing.
+     * WrongStoreIT, SharedGroupIT, RefusedStartIT and StatusFromReportsContract follow the advice for the first five. No release writes a
+     * newer format yet, and the other three advise nothing.
      */
     @Test
     void theTableHasEveryCause() {
         Set<Cause> covered = EnumSet.of(
                 Cause.WRONG_STORE,
                 Cause.GROUP_SHARED,
+                Cause.NAME_SHARED,
                 Cause.PUBLISHING_FAILS,
                 Cause.REPLAY_NEEDED,
                 Cause.NEWER_FORMAT,
