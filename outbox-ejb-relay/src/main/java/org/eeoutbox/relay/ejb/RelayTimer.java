@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.eeoutbox.internal.host.ApplicationServer;
 import org.eeoutbox.relay.channel.ChannelExtension;
 import org.eeoutbox.relay.health.HealthExtension;
 import org.eeoutbox.relay.node.Node;
+import org.eeoutbox.spi.Tracing;
 
 /**
  * Starts the {@link Node} with the application, gives it the container's threads and timers, and stops it. Its transactions
@@ -69,6 +71,9 @@ public abstract class RelayTimer {
 
     private Node node;
 
+    /** Payara 7 exports two traces for each timeout, so a managed thread takes over once the application has started. */
+    private boolean serverTracesTimers;
+
     /** For the container. */
     protected RelayTimer() {}
 
@@ -77,6 +82,7 @@ public abstract class RelayTimer {
         ManagedThreads host = new ManagedThreads(
                 new DroppedThreads(threads == null ? unnamedThreads : threads, System::nanoTime),
                 contexts == null ? unnamedContexts : contexts);
+        serverTracesTimers = ApplicationServer.GLASSFISH_OR_PAYARA.isCurrent() && Tracing.isOn(RelayTimer.class);
         running.holdConsumers();
         ServerTimers serverTimers = new ServerTimers(host);
         node = running.start(plan, beans, host, serverTimers);
@@ -91,7 +97,12 @@ public abstract class RelayTimer {
     void elapsed(Timer timer) {
         Tick.survive(() -> {
             endOverdueStart();
-            tasks.get(timer.getInfo()).timerFired();
+            TimedWork task = tasks.get(timer.getInfo());
+            task.timerFired();
+            if (serverTracesTimers && running.hasApplicationStarted()) {
+                timer.cancel();
+                task.timerCancelled();
+            }
         });
     }
 

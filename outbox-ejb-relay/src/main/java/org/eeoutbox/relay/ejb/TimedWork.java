@@ -46,6 +46,11 @@ final class TimedWork {
         runUnlessRunning();
     }
 
+    /** Makes the timer late from now on. */
+    void timerCancelled() {
+        firedAt = nanoClock.getAsLong() - interval.plus(TOLERANCE).toNanos() - 1;
+    }
+
     boolean isTimerLate() {
         return Duration.ofNanos(nanoClock.getAsLong() - firedAt)
                         .minus(TOLERANCE)

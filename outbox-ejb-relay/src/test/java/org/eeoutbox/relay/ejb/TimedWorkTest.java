@@ -41,6 +41,18 @@ class TimedWorkTest {
     }
 
     @Test
+    void aCancelledTimerIsLateAtOnceAndStaysSo() {
+        work.timerFired();
+
+        work.timerCancelled();
+        assertThat(work.isTimerLate()).isTrue();
+
+        work.runUnlessRunning();
+        pass(1, 1);
+        assertThat(work.isTimerLate()).isTrue();
+    }
+
+    @Test
     void aTimerThatTheServerHoldsBackDoesNotMeanThatTheClockWasSetBack() {
         assertThat(work.wasClockSetBack()).isFalse();
 
