@@ -254,9 +254,10 @@ class ConsumerRunbookIT extends Releases {
         publish("4711", ASKS_TO_WAIT);
         awaitBackOff();
 
-        assertThat(run("find")).contains("retry-after");
+        String found = run("find");
+        assertThat(found).contains("retry-after");
         fixBilling();
-        run("retry");
+        run("retry", found.replaceFirst("(?s).*?(\\p{XDigit}{8}-\\S+).*", "$1"));
         assertThat(effects("billing")).containsExactly("billing 429");
     }
 
