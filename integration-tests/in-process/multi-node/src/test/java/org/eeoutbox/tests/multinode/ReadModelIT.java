@@ -75,7 +75,9 @@ class ReadModelIT extends Releases {
         stop(old);
         shipping.check();
         next.check();
+        next.node().stopHeartbeats();
         deliverOn(shipping, ++quantity);
+        List.of(shipping, next).forEach(each -> each.node().startHeartbeats());
 
         assertThat(effects("shipping")).hasSize(4);
         assertThat(totals()).containsExactlyInAnyOrder("totals 1", "totals 2", "totals 3", "totals 4");
