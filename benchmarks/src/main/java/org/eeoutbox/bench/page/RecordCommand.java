@@ -23,11 +23,12 @@ public final class RecordCommand implements Subcommand {
 
     private static final String JSON = " --json benchmarks/recorded.json";
 
-    /** Each starts its own servers, so that none runs beside the idle JVMs of another. */
+    /** Each starts its own servers, so that none runs beside the idle JVMs of another, and their files do not add up. */
     enum Part {
         backlogs(
-                "--only outbox,outbox-throughput,gruelbox,modulith,debezium,hand-read --tables drain,single,growth,interference --large-rounds 1"
+                "--only outbox,outbox-throughput,gruelbox,modulith,debezium,hand-read --tables drain,single,interference"
                         + JSON),
+        growth("--only outbox,outbox-throughput,debezium --tables growth --large-rounds 1" + JSON),
         latency("--only outbox,gruelbox,modulith,debezium --tables latency,rest" + JSON),
         far("--distance 1ms --only outbox,gruelbox,debezium --tables drain,latency" + JSON),
         application("--tables capture,deployment" + JSON),
