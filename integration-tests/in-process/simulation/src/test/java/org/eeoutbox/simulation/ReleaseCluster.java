@@ -18,7 +18,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eeoutbox.OutboxConfigurationException;
-import org.eeoutbox.internal.report.Liveness;
 import org.eeoutbox.simulation.ReleasedCode.Job;
 import org.eeoutbox.simulation.SmallRelease.End;
 import org.eeoutbox.simulation.oracle.Consumer;
@@ -54,22 +53,32 @@ final class ReleaseCluster implements AutoCloseable {
     }
 
     ReleaseNode start(ReleasedCode code, String source, BiConsumer<Consumer, String> calls) {
-        ReleaseNode node = create(code, source, calls);
+        ReleaseNode node = startBesideOthers(code, source, calls).join();
         started.add(node);
         running.put(node, code);
         nodes().forEach(ReleaseNode::tick);
         return node;
     }
 
-    /** Lets the running nodes renew their rows until a starting one has been refused, and throws if it starts. */
     void expectRefusal(ReleasedCode code, String source) {
-        CompletableFuture<ReleaseNode> starting = CompletableFuture.supplyAsync(
-                () -> create(code, source, (_, _) -> {}), task -> new Thread(task).start());
+        assertThatThrownBy(startBesideOthers(code, source, (_, _) -> {})::join)
+                .hasRootCauseInstanceOf(OutboxConfigurationException.class);
+    }
+
+    /** Renews the running nodes' rows until a node has started or is refused. Otherwise its check would wait for them to expire. */
+    private CompletableFuture<ReleaseNode> startBesideOthers(
+            ReleasedCode code, String source, BiConsumer<Consumer, String> calls) {
+        CompletableFuture<ReleaseNode> starting =
+                CompletableFuture.supplyAsync(() -> create(code, source, calls), task -> new Thread(task).start());
         await(List.of(), () -> {
-            skip(Liveness.NODE_RENEWAL);
+            shop.tables.execute("UPDATE outbox_node SET seen_at = CURRENT_TIMESTAMP WHERE id" + in(nodes().stream()));
             return starting.isDone();
         });
-        assertThatThrownBy(starting::join).hasRootCauseInstanceOf(OutboxConfigurationException.class);
+        return starting;
+    }
+
+    private static String in(Stream<ReleaseNode> nodes) {
+        return nodes.map(node -> ", '" + node.id() + "'").collect(joining("", " IN (NULL", ")"));
     }
 
     private ReleaseNode create(ReleasedCode code, String source, BiConsumer<Consumer, String> calls) {
@@ -146,10 +155,7 @@ final class ReleaseCluster implements AutoCloseable {
 
     /** Ages the stored events and all that dead nodes have written, and lets the others renew their rows and their gauges. */
     void skipHour() {
-        String dead = started.stream()
-                .filter(node -> !running.containsKey(node))
-                .map(node -> ", '" + node.id() + "'")
-                .collect(joining("", " IN (NULL", ")"));
+        String dead = in(started.stream().filter(node -> !running.containsKey(node)));
         age("node", "seen_at", "id" + dead);
         age("report", "seen_at", "node" + dead);
         String gone = consumerNames().collect(joining("', '", "consumer NOT IN ('", "')"));

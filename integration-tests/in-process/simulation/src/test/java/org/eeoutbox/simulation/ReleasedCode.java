@@ -5,8 +5,15 @@ import static org.eeoutbox.simulation.oracle.Consumer.INVOICING;
 import static org.eeoutbox.simulation.oracle.Event.PLACED;
 import static org.eeoutbox.simulation.oracle.Event.REFUNDED;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.configurator.AnnotatedMethodConfigurator;
 import jakarta.inject.Inject;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
@@ -75,15 +82,18 @@ record ReleasedCode(List<Class<?>> beans) {
         }
         return new ReleasedCode(
                 switch (form) {
-                    case ABSENT -> List.of(mailer, billing);
+                    case ABSENT ->
+                        inbox
+                                ? List.of(mailer, billing)
+                                : List.of(mailer, Changing.Billing.class, WithoutRefunds.class, WithoutReturns.class);
                     case PRESENT ->
                         inbox
                                 ? List.of(mailer, billing, ReleasedMethod.BillingOfRefunds.class)
-                                : List.of(mailer, WithRefunds.Billing.class);
+                                : List.of(mailer, Changing.Billing.class, WithoutReturns.class);
                     case RENAMED ->
                         inbox
                                 ? List.of(mailer, billing, BillingOfReturns.class)
-                                : List.of(mailer, WithReturns.Billing.class);
+                                : List.of(mailer, Changing.Billing.class, WithoutRefunds.class);
                 });
     }
 
@@ -104,7 +114,9 @@ record ReleasedCode(List<Class<?>> beans) {
     private Stream<Method> methods() {
         return beans.stream()
                 .flatMap(bean -> Stream.of(bean.getDeclaredMethods()))
-                .filter(method -> method.isAnnotationPresent(Incoming.class));
+                .filter(method -> method.isAnnotationPresent(Incoming.class))
+                .filter(method -> !method.isAnnotationPresent(AbsentIn.class)
+                        || !beans.contains(method.getAnnotation(AbsentIn.class).value()));
     }
 
     private static String nameOf(Method method) {
@@ -140,7 +152,7 @@ record ReleasedCode(List<Class<?>> beans) {
         }
     }
 
-    /** A consumer without the inbox is named after its class, so its versions need different outer classes. */
+    /** A consumer without the inbox is named after its class. */
     interface Plain {
         @ApplicationScoped
         class Billing {
@@ -159,7 +171,8 @@ record ReleasedCode(List<Class<?>> beans) {
         }
     }
 
-    interface WithRefunds {
+    /** Its versions are one class, as in real releases. With another class, blue and green would have different code under one name. */
+    interface Changing {
         @ApplicationScoped
         class Billing {
             @Incoming(Settings.CHANNEL)
@@ -168,24 +181,35 @@ record ReleasedCode(List<Class<?>> beans) {
             }
 
             @Incoming(Settings.CHANNEL)
+            @AbsentIn(WithoutRefunds.class)
             void onRefund(@ConsumedEvent(type = REFUNDED) String payload) {
                 ReleaseNode.current().call(BILLING, payload);
             }
-        }
-    }
-
-    interface WithReturns {
-        @ApplicationScoped
-        class Billing {
-            @Incoming(Settings.CHANNEL)
-            void on(@ConsumedEvent(type = PLACED) String payload) {
-                ReleaseNode.current().call(BILLING, payload);
-            }
 
             @Incoming(Settings.CHANNEL)
+            @AbsentIn(WithoutReturns.class)
             void onReturn(@ConsumedEvent(type = REFUNDED) String payload) {
                 ReleaseNode.current().call(INVOICING, payload);
             }
         }
     }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface AbsentIn {
+        Class<? extends Without> value();
+    }
+
+    /** Hides the methods that are absent from a release, before the outbox sees them. */
+    abstract static class Without implements Extension {
+        void hide(@Observes @Priority(1) ProcessAnnotatedType<Changing.Billing> type) {
+            type.configureAnnotatedType()
+                    .filterMethods(method -> method.getAnnotations(AbsentIn.class).stream()
+                            .anyMatch(absent -> absent.value().isInstance(this)))
+                    .forEach(AnnotatedMethodConfigurator::removeAll);
+        }
+    }
+
+    public static class WithoutRefunds extends Without {}
+
+    public static class WithoutReturns extends Without {}
 }

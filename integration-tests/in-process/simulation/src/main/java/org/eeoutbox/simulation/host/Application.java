@@ -71,7 +71,7 @@ public final class Application implements AutoCloseable {
     private final Config config;
     private final WeldContainer weld;
 
-    /** Deploys it. */
+    /** Deploys it. {@code beans} may include portable extensions. */
     public Application(Database database, Map<String, String> settings, List<Class<?>> beans) {
         Naming.install();
         loader = new Loader(database);
@@ -83,6 +83,7 @@ public final class Application implements AutoCloseable {
         weld = within(loader, () -> builder(database, beans).initialize());
     }
 
+    @SuppressWarnings("unchecked") // Weld only reads the array of extension classes.
     private Weld builder(Database database, List<Class<?>> beans) {
         Weld builder = new Weld(name)
                 .disableDiscovery()
@@ -95,7 +96,13 @@ public final class Application implements AutoCloseable {
                         injecting(ResourceInjectionServices.class, Jta.REGISTRY))
                 .addBeanClass(Messaging.class);
         PRODUCT.forEach(builder::addBeanClass);
-        beans.forEach(builder::addBeanClass);
+        for (Class<?> each : beans) {
+            if (Extension.class.isAssignableFrom(each)) {
+                builder.addExtensions(each.asSubclass(Extension.class));
+            } else {
+                builder.addBeanClass(each);
+            }
+        }
         EXTENSIONS.forEach(each -> builder.addExtension(each.get()));
         return builder;
     }
