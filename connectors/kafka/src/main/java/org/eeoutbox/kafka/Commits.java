@@ -105,7 +105,7 @@ final class Commits {
         }
         if (!offsets.isEmpty()) {
             awaitsResponse = true;
-            consumer.commitAsync(offsets, (unused, cause) -> responded(offsets, now, cause));
+            consumer.commitAsync(offsets, (_, cause) -> responded(offsets, now, cause));
         }
     }
 
@@ -162,7 +162,7 @@ final class Commits {
         }
         try {
             withholdVanished(offsets, partitions);
-            consumer.commitAsync(offsets, (unused, cause) -> {
+            consumer.commitAsync(offsets, (_, cause) -> {
                 if (cause != null) {
                     KafkaLog.UNCOMMITTED.log(channel, offsets.keySet(), cause + KafkaLog.rootCause(cause));
                 }

@@ -132,7 +132,7 @@ public final class PropertiesRepairs implements ConfigSourceProvider {
             }
             Map<Integer, Map<String, String>> byOrdinal = new HashMap<>();
             lost.forEach((key, value) -> byOrdinal
-                    .computeIfAbsent(ordinal() + (ofProfile || key.startsWith("%") ? 1 : -1), unused -> new HashMap<>())
+                    .computeIfAbsent(ordinal() + (ofProfile || key.startsWith("%") ? 1 : -1), _ -> new HashMap<>())
                     .put(key, value));
             return byOrdinal.entrySet().stream().map(each -> new Source(name, each.getKey(), each.getValue()));
         }

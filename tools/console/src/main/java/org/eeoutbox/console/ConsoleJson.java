@@ -132,28 +132,27 @@ final class ConsoleJson {
     }
 
     private static JsonValue convert(Object value) {
-        if (value instanceof Record source) {
-            return convert(Records.components(source));
-        } else if (value instanceof Map<?, ?> map) {
-            JsonObjectBuilder object = JSON.createObjectBuilder();
-            map.forEach((name, member) -> {
-                if (member != null) {
-                    object.add(name.toString(), convert(member));
-                }
-            });
-            return object.build();
-        } else if (value instanceof List<?> list) {
-            JsonArrayBuilder array = JSON.createArrayBuilder();
-            list.forEach(item -> array.add(convert(item)));
-            return array.build();
-        } else if (value instanceof Boolean flag) {
-            return flag ? JsonValue.TRUE : JsonValue.FALSE;
-        } else if (value instanceof Number number) {
-            return JSON.createValue(new BigDecimal(number.toString()));
-        } else if (value instanceof Duration duration) {
-            return JSON.createValue(BigDecimal.valueOf(duration.toMillis(), 3));
-        }
-        return JSON.createValue(
-                value instanceof Enum<?> constant ? constant.name().toLowerCase(Locale.ROOT) : value.toString());
+        return switch (value) {
+            case Record source -> convert(Records.components(source));
+            case Map<?, ?> map -> {
+                JsonObjectBuilder object = JSON.createObjectBuilder();
+                map.forEach((name, member) -> {
+                    if (member != null) {
+                        object.add(name.toString(), convert(member));
+                    }
+                });
+                yield object.build();
+            }
+            case List<?> list -> {
+                JsonArrayBuilder array = JSON.createArrayBuilder();
+                list.forEach(item -> array.add(convert(item)));
+                yield array.build();
+            }
+            case Boolean flag -> flag ? JsonValue.TRUE : JsonValue.FALSE;
+            case Number number -> JSON.createValue(new BigDecimal(number.toString()));
+            case Duration duration -> JSON.createValue(BigDecimal.valueOf(duration.toMillis(), 3));
+            case Enum<?> constant -> JSON.createValue(constant.name().toLowerCase(Locale.ROOT));
+            default -> JSON.createValue(value.toString());
+        };
     }
 }

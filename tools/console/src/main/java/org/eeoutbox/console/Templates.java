@@ -61,18 +61,16 @@ final class Templates {
     }
 
     static String format(Object value) {
-        if (value instanceof Instant time) {
-            return TIME.format(time);
-        } else if (value instanceof Count count) {
-            return String.format(Locale.ROOT, "%,d%s", count.value(), count.capped() ? "+" : "");
-        } else if (value instanceof Duration age) {
-            return age(age);
-        } else if (value instanceof Dashboard) {
+        return switch (value) {
+            case Instant time -> TIME.format(time);
+            case Count count -> String.format(Locale.ROOT, "%,d%s", count.value(), count.capped() ? "+" : "");
+            case Duration age -> age(age);
             // Mustache formats each section's value to see whether it is empty, and this one's text would list every
             // channel.
-            return "dashboard";
-        }
-        return value instanceof Enum<?> constant ? constant.name().toLowerCase(Locale.ROOT) : value.toString();
+            case Dashboard _ -> "dashboard";
+            case Enum<?> constant -> constant.name().toLowerCase(Locale.ROOT);
+            default -> value.toString();
+        };
     }
 
     private static String age(Duration age) {

@@ -169,7 +169,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
     /** Lets running calls ack. Messages that a client receives until it is closed are revoked too. */
     private void revoke() {
         assignment.revoke();
-        boolean unused = assignment.awaitCalls(System.nanoTime() + LAST_CALLS.toNanos());
+        var _ = assignment.awaitCalls(System.nanoTime() + LAST_CALLS.toNanos());
     }
 
     private void run(ExecutorService executor) {
@@ -187,7 +187,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
                 boolean lasted = System.nanoTime() - openedAt > MAX_DELAY.toNanos();
                 Duration delay = failed && !lasted ? backoff : FIRST_DELAY;
                 backoff = failed ? doubled(delay) : FIRST_DELAY;
-                boolean unused = stopping.await(delay.toNanos(), TimeUnit.NANOSECONDS);
+                var _ = stopping.await(delay.toNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException serverStops) {
             // The flag stays clear, so that the receiver can close.
@@ -232,7 +232,7 @@ public final class ReceiveLoop<M> implements Flow.Subscription {
             throw e;
         } catch (Exception | Error e) {
             // A plug-in of the client may have left the flag set, which must not end the channel.
-            boolean unused = Thread.interrupted();
+            var _ = Thread.interrupted();
             if (isRunning()) {
                 report(receiver.failed(e));
             }

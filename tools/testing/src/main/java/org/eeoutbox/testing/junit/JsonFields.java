@@ -53,24 +53,29 @@ final class JsonFields {
             return;
         }
         Field field = fields.computeIfAbsent(path, any -> new Field(parent, new TreeSet<>(), new HashSet<>()));
-        if (json instanceof JsonObject object) {
-            field.kinds.add("an object");
-            object.forEach((name, value) -> {
-                traits(path + KEYS).add(PROVIDER.createValue(name));
-                add(path, child(path, name), value);
-            });
-        } else if (json instanceof JsonArray array) {
-            field.kinds.add(ARRAY);
-            if (Set.copyOf(array).size() < array.size()) {
-                traits(path).add(EQUAL_ELEMENTS);
+        switch (json) {
+            case JsonObject object -> {
+                field.kinds.add("an object");
+                object.forEach((name, value) -> {
+                    traits(path + KEYS).add(PROVIDER.createValue(name));
+                    add(path, child(path, name), value);
+                });
             }
-            array.forEach(element -> add(path, path + "[]", element));
-        } else if (json instanceof JsonNumber) {
-            field.kinds.add(NUMBER);
-            field.values.add(comparable(json));
-        } else {
-            field.kinds.add(json instanceof JsonString ? STRING : BOOLEAN);
-            field.values.add(comparable(json));
+            case JsonArray array -> {
+                field.kinds.add(ARRAY);
+                if (Set.copyOf(array).size() < array.size()) {
+                    traits(path).add(EQUAL_ELEMENTS);
+                }
+                array.forEach(element -> add(path, path + "[]", element));
+            }
+            case JsonNumber _ -> {
+                field.kinds.add(NUMBER);
+                field.values.add(comparable(json));
+            }
+            default -> {
+                field.kinds.add(json instanceof JsonString ? STRING : BOOLEAN);
+                field.values.add(comparable(json));
+            }
         }
     }
 
