@@ -84,6 +84,7 @@ public final class Lab implements AutoCloseable {
     private final Map<Postgres, Integer> contenderPorts = new HashMap<>();
     private final String bootstrapServers;
     private String checkedDistance;
+    private int namesGiven;
 
     /**
      * What is measured, and where.
@@ -228,6 +229,11 @@ public final class Lab implements AutoCloseable {
                 .filter(entry -> entry.getKey().name().equals(name))
                 .map(entry -> Map.entry((PayaraOutbox) entry.getKey(), entry.getValue()))
                 .findAny();
+    }
+
+    /** A name for the database, topic or folder of one measurement, which {@code --check} may repeat. */
+    public String unusedName(String prefix) {
+        return prefix + ++namesGiven;
     }
 
     public Site site() {

@@ -103,8 +103,9 @@ public final class Capture {
 
     /** Fills the comparison's table, on a server of its own. */
     public static void measure(Lab lab, Table table, int rounds, Duration extension) throws Exception {
-        Database database = lab.database("storing");
-        Path directory = Files.createDirectories(lab.site().directory().resolve("storing"));
+        String name = lab.unusedName("storing");
+        Database database = lab.database(name);
+        Path directory = Files.createDirectories(lab.site().directory().resolve(name));
         try (PayaraMicro server =
                 start(database, lab.site().war(), directory, lab.site().jvm())) {
             new Capture(database, server).measure(table, rounds, extension);

@@ -274,7 +274,8 @@ final class Run {
     }
 
     private void unthrottled(Table table) throws Exception {
-        try (PayaraOutbox server = lab.configured("unthrottled", Map.of("outbox.relay.throttle", "off"));
+        try (PayaraOutbox server =
+                        lab.configured(lab.unusedName("unthrottled"), Map.of("outbox.relay.throttle", "off"));
                 Topic topic = lab.topic(server)) {
             server.awaitReady();
             new Drain(Map.of(server, topic), lab.broker(), failures)

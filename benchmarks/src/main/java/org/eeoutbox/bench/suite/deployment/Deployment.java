@@ -43,16 +43,12 @@ public final class Deployment {
                 quickstart.resolve("shop-plain.war"),
                 lab.site().directory().resolve("shop-plain.war"),
                 StandardCopyOption.REPLACE_EXISTING));
-        Rounds.alternate(rounds, List.of(WITHOUT, LOCAL, KAFKA), (row, round) -> {
+        Rounds.alternate(rounds, List.of(WITHOUT, LOCAL, KAFKA), (row, _) -> {
+            String name = lab.unusedName("deployment");
             switch (row) {
-                case WITHOUT -> deploy(table, row, plain, "without" + round);
-                case LOCAL -> deploy(table, row, quickstart.resolve("shop.war"), "local" + round);
-                default ->
-                    deploy(
-                            table,
-                            row,
-                            onKafka(withKafka(lab, lab.site().war()), lab, "kafka" + round),
-                            "kafka" + round);
+                case WITHOUT -> deploy(table, row, plain, name);
+                case LOCAL -> deploy(table, row, quickstart.resolve("shop.war"), name);
+                default -> deploy(table, row, onKafka(withKafka(lab, lab.site().war()), lab, name), name);
             }
         });
         table.addRatios(WITHOUT, SECONDS);
