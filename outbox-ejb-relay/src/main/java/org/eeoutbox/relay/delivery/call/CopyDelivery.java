@@ -126,19 +126,26 @@ public final class CopyDelivery extends Delivery {
     }
 
     @Override
+    public boolean hasRecordedResult() {
+        return recorded.isPresent();
+    }
+
+    @Override
     protected TurnsResult giveTurns(CallSupervision supervision) {
+        ConsumerProgress progress = progressOfConsumers().get(0);
+        if (recorded.isPresent()) {
+            return TurnsResult.after(progress.after(recorded.get()));
+        }
         if (!deliveries.pauseCheck().admits(this)) {
             return TurnsResult.RECORDED;
         }
-        ConsumerProgress progress = progressOfConsumers().get(0);
         try {
             if (consumer.isPaused()
                     || deliveries.copiesForOthers().isLeftToOtherNode(consumer, copy.event())
                     || !copy.isUnchanged()) {
                 return TurnsResult.RELEASE;
             }
-            NextAction action = recorded.isPresent() ? progress.after(recorded.get()) : deliver(progress, supervision);
-            return TurnsResult.after(action);
+            return TurnsResult.after(deliver(progress, supervision));
         } catch (RuntimeException e) {
             // For example, an operator has repaired the copy's headers wrongly.
             consumer.afterOwnFailure(progress, e);

@@ -71,6 +71,11 @@ public abstract class Delivery implements StoreAffinity {
      */
     protected abstract TurnsResult giveTurns(CallSupervision supervision);
 
+    /** Whether the row itself has the result, so that {@link #run} neither calls a consumer nor blocks. */
+    public boolean hasRecordedResult() {
+        return false;
+    }
+
     /** Called after each run that has not released the event. */
     protected void runEnded() {}
 

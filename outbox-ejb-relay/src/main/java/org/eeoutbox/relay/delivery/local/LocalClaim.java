@@ -18,6 +18,7 @@ import org.eeoutbox.relay.delivery.park.EmptyQueues;
 import org.eeoutbox.relay.delivery.route.Aggregates.Aggregate;
 import org.eeoutbox.relay.delivery.route.StoreHandle;
 import org.eeoutbox.relay.delivery.rules.CallVerdict;
+import org.eeoutbox.relay.delivery.schedule.CallSupervision;
 import org.eeoutbox.relay.engine.Destination;
 import org.eeoutbox.relay.engine.SendResult;
 import org.eeoutbox.spi.OutboxStore.Claimed;
@@ -152,6 +153,9 @@ final class LocalClaim implements Destination.Sends {
         }
         if (link.delivery().isDelivered()) {
             result.accept(SendResult.ACKED);
+        } else if (link.delivery().hasRecordedResult()) {
+            // A row that waits for a thread gets reserved, and a later claim would take it for one that was tried.
+            result.accept(link.delivery().run(CallSupervision.NONE).toResult());
         } else {
             sender.accept(link, result);
         }

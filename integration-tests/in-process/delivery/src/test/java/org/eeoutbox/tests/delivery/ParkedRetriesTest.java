@@ -15,6 +15,7 @@ import jakarta.inject.Inject;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.eeoutbox.PermanentFailureException;
 import org.eeoutbox.RetryAfterException;
 import org.eeoutbox.operations.AggregateKey;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retry policies with {@code on-failure=quarantine}. */
 @OutboxTest(
@@ -125,6 +128,31 @@ class ParkedRetriesTest {
         outbox.operations().release(new AggregateKey("payments@Mailer", "order", "a"), Intent.because("test"));
         eventually().until(() -> effects("mailed").contains("mailed a2"));
         assertThat(effects("mailed")).containsExactly("mailed b1", "mailed a1", "mailed a2");
+    }
+
+    /** A copy that waited for the thread would be reserved, and after a pause or a stop look as if it had been tried. */
+    @ParameterizedTest(name = "permanent: {0}")
+    @ValueSource(booleans = {true, false})
+    void aParkedFailureTakesEffectWhileTheChannelsOnlyThreadIsBusy(boolean permanent) {
+        fail(
+                "billed a1",
+                1,
+                permanent ? new PermanentFailureException("No rate.") : new RetryAfterException("Busy.", HOUR));
+        Semaphore mailer = Retried.block("mailed a1");
+        nodes.freezeConsumersClock();
+        try {
+            nodes.start().receive("payments", List.of(Records.paid("a", 1)));
+
+            eventually()
+                    .untilAsserted(() -> assertThat(rows(permanent ? "outbox_quarantine" : "outbox_waiting"))
+                            .containsExactly("payments@billing "
+                                    + (permanent ? "1 PermanentFailureException" : "0 retry-after")));
+        } finally {
+            mailer.release();
+        }
+
+        eventually().until(() -> Effects.all().equals(List.of("mailed a1")));
+        assertThat(calls("billed a1")).isOne();
     }
 
     @Test

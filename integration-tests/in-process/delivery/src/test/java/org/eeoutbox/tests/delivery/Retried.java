@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eeoutbox.AggregateId;
 import org.eeoutbox.ConsumedEvent;
@@ -20,6 +21,7 @@ import org.eeoutbox.Outboxed;
 public final class Retried {
 
     private static final Map<String, Queue<Exception>> FAILURES = new ConcurrentHashMap<>();
+    private static final Map<String, Semaphore> GATES = new ConcurrentHashMap<>();
     private static final List<String> CALLS = new CopyOnWriteArrayList<>();
 
     static volatile Instant lastFailure = Instant.MIN;
@@ -65,7 +67,15 @@ public final class Retried {
     static void reset() {
         Effects.create();
         FAILURES.clear();
+        GATES.clear();
         CALLS.clear();
+    }
+
+    /** The next call that would leave this effect waits for a permit. */
+    static Semaphore block(String effect) {
+        Semaphore gate = new Semaphore(0);
+        GATES.put(effect, gate);
+        return gate;
     }
 
     /** The next calls that would leave this effect throw instead. */
@@ -92,6 +102,10 @@ public final class Retried {
 
     private static void call(String effect) throws Exception {
         CALLS.add(effect);
+        Semaphore gate = GATES.remove(effect);
+        if (gate != null) {
+            gate.acquire();
+        }
         Effects.add(effect);
         Exception failure =
                 FAILURES.getOrDefault(effect, new ConcurrentLinkedQueue<>()).poll();
