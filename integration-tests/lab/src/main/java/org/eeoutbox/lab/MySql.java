@@ -97,7 +97,8 @@ public final class MySql implements DatabaseServer {
     public DataSource dataSource(String database) {
         MysqlDataSource source = new MysqlDataSource();
         // A TLS handshake for every connection would be most of a test's time.
-        source.setUrl("jdbc:mysql://127.0.0.1:" + port() + "/" + database + "?" + NO_CLIENT_CERTIFICATE);
+        source.setUrl(
+                "jdbc:mysql://127.0.0.1:" + port() + "/" + database + "?sslMode=DISABLED&allowPublicKeyRetrieval=true");
         source.setUser(user());
         source.setPassword(PASSWORD);
         return source;
