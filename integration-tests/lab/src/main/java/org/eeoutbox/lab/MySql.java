@@ -22,6 +22,9 @@ public final class MySql implements DatabaseServer {
     /** A URL parameter for Payara. Without it Connector/J uses the server's key store, and the TLS handshake fails. */
     public static final String NO_CLIENT_CERTIFICATE = "fallbackToSystemKeyStore=false";
 
+    /** URL parameters for tests that open many connections, since the TLS handshakes would be most of their time. */
+    public static final String WITHOUT_TLS = "sslMode=DISABLED&allowPublicKeyRetrieval=true";
+
     private static final String VERSION = "outbox.tests.mysql";
     private static final String PASSWORD = "mysql";
 
@@ -96,9 +99,7 @@ public final class MySql implements DatabaseServer {
     /** An unpooled data source for a database that the caller has created. */
     public DataSource dataSource(String database) {
         MysqlDataSource source = new MysqlDataSource();
-        // A TLS handshake for every connection would be most of a test's time.
-        source.setUrl(
-                "jdbc:mysql://127.0.0.1:" + port() + "/" + database + "?sslMode=DISABLED&allowPublicKeyRetrieval=true");
+        source.setUrl("jdbc:mysql://127.0.0.1:" + port() + "/" + database + "?" + WITHOUT_TLS);
         source.setUser(user());
         source.setPassword(PASSWORD);
         return source;

@@ -12,6 +12,7 @@ import org.eeoutbox.jpa.store.Schema;
 import org.eeoutbox.jpa.store.TableNames;
 import org.eeoutbox.lab.DatabaseProduct;
 import org.eeoutbox.lab.DatabaseServer;
+import org.eeoutbox.lab.MySql;
 
 /** The outbox tables and a table of effects on a server, with a user for the nodes and one for operators, as in roles.sql. */
 public final class ProductionDatabase implements AutoCloseable {
@@ -61,8 +62,7 @@ public final class ProductionDatabase implements AutoCloseable {
         } else {
             execute("CREATE USER " + name + " PASSWORD '" + PASSWORD + "' IN ROLE " + roles);
         }
-        return server.jdbcUrl() + "?user=" + name + "&password=" + PASSWORD
-                + (mySql ? "&sslMode=DISABLED&allowPublicKeyRetrieval=true" : "");
+        return server.jdbcUrl() + "?user=" + name + "&password=" + PASSWORD + (mySql ? "&" + MySql.WITHOUT_TLS : "");
     }
 
     private static DataSource unpooled(String url) {

@@ -62,11 +62,7 @@ public final class Databases implements AutoCloseable {
         }
         String url = server.jdbcUrl().replaceFirst("[^/]+$", name) + "?user=" + server.user() + "&password="
                 + server.password();
-        return new Database(
-                server.product() == DatabaseProduct.MYSQL
-                        ? url + "&sslMode=DISABLED&allowPublicKeyRetrieval=true"
-                        : url,
-                wrapper);
+        return new Database(server.product() == DatabaseProduct.MYSQL ? url + "&" + MySql.WITHOUT_TLS : url, wrapper);
     }
 
     @Override
